@@ -11,8 +11,12 @@ const PAGE = 1_000;
 const READ_MS = 20_000;
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 
-/** Between two writes, so that the writers of many clusters leave the machine to those that are tried out. */
-const PAUSE_MS = 30;
+/**
+ * Between two writes: short around a harm, which comes right after somebody has waited for writes, and around whatever fails. Longer while
+ * nothing happens, so that the writers of many clusters leave the machine to those that are tried out.
+ */
+const PAUSE_MS = { around: 30, quiet: 200 };
+const AROUND_MS = 5_000;
 
 const writing = new Set<Writer>();
 // Of a test that failed half-way: it would go on writing, and keep the process from ending. Tests may run at the same time.
@@ -30,6 +34,7 @@ export class Writer {
   private readonly run: string;
   private stopped = false;
   private written = 0;
+  private stirredAt = 0;
   private done: Promise<void> = Promise.resolve();
 
   constructor(quorum: Quorum, run: string) {
@@ -47,9 +52,10 @@ export class Writer {
   /** Resolves when so many more writes have been acknowledged. */
   async more(count: number, timeoutMs = 60_000): Promise<void> {
     const wanted = this.acknowledged.size + count;
-    await until(`${count} more acknowledged writes`, timeoutMs, () =>
-      Promise.resolve(this.acknowledged.size >= wanted ? true : undefined),
-    );
+    await until(`${count} more acknowledged writes`, timeoutMs, () => {
+      this.stirredAt = Date.now();
+      return Promise.resolve(this.acknowledged.size >= wanted ? true : undefined);
+    });
   }
 
   async stop(): Promise<void> {
@@ -76,9 +82,11 @@ export class Writer {
       } catch {
         // Not acknowledged: it may be there or not. The next member, and when all were tried whoever is found now.
         addresses = addresses.slice(1);
+        this.stirredAt = Date.now();
         if (addresses.length === 0) addresses = await this.quorum.found();
       }
-      await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+      const pauseMs = Date.now() - this.stirredAt < AROUND_MS ? PAUSE_MS.around : PAUSE_MS.quiet;
+      await new Promise((resolve) => setTimeout(resolve, pauseMs));
     }
   }
 
