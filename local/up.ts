@@ -9,7 +9,7 @@ import { startEmulator } from './emulator/emulator.ts';
 import { addCredentialsRoute } from './emulator/task-credentials.ts';
 import { startLoadBalancer } from './load-balancer/load-balancer.ts';
 import { adminFile, awaitMessages, putUsers, startMessages } from './messages/messages.ts';
-import { awaitDatabase, putDatabaseSecret, startDatabase } from './metadata/database.ts';
+import { awaitDatabase, startDatabase } from './metadata/database.ts';
 import { GOALS, prove, type Proof } from './demo/prove.ts';
 import { memoryInUse } from './memory.ts';
 import { commandStarted, tally, say } from './report.ts';
@@ -161,11 +161,10 @@ function stackSteps(
   ];
 }
 
-/** Before the deployment, which names the secret. */
+/** Before the deployment, whose Aurora it becomes. */
 const databaseStep = (settings: LocalSettings, timings: Timings, image: () => string): Step =>
   step(timings, 'Database for metadata', async () => {
     await startDatabase(settings, image());
-    await putDatabaseSecret(settings);
     await awaitDatabase(settings, DATABASE_TIMEOUT_MS);
   });
 

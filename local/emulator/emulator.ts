@@ -6,6 +6,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { DATABASE_CONTAINER } from '../metadata/database.ts';
 import { awaitDaemon, startDaemon, stopDaemon } from '../processes.ts';
 import { awsEnvironment, type LocalSettings } from '../settings.ts';
 
@@ -65,6 +66,9 @@ export function emulatorEnvironment(
     MINISTACK_DOCKER_TIMEOUT: '60',
     MINISTACK_MSK_BOOTSTRAP_SASL_SCRAM: options.messagesBootstrap,
     REDKITE_MESSAGES_ADMIN: options.messagesAdminFile,
+    // Looked for when a template has an Aurora.
+    REDKITE_DATABASE: options.dockerHost === undefined ? undefined : DATABASE_CONTAINER,
+    REDKITE_DATABASE_ADDRESS: settings.network.database,
     NODE_EXTRA_CA_CERTS: process.env['NODE_EXTRA_CA_CERTS'],
     ...options.extraEnv,
   };

@@ -2,6 +2,15 @@
  * A cluster whose metadata is in MySQL, for real: MariaDB in a container where Aurora is on AWS, two replicas of the metastore as tasks before it,
  * and Milvus behind them, with a standby for each coordinator, from its create to its delete.
  */
+import { setTimeout as sleep } from 'node:timers/promises';
+import {
+  DescribeDBClustersCommand,
+  DescribeDBInstancesCommand,
+  ModifyDBClusterCommand,
+  RDSClient,
+  RebootDBInstanceCommand,
+  type DBCluster,
+} from '@aws-sdk/client-rds';
 import type { MetadataSpec } from '../../functions/common/cluster/metadata.ts';
 import { databaseName } from '../../functions/common/cluster/names.ts';
 import { connectEtcd } from '../../functions/common/etcd/client.ts';
@@ -14,6 +23,7 @@ import { DATABASE_CONTAINER } from '../../local/metadata/database.ts';
 import { podman } from '../../local/runtime/podman.ts';
 import type { LocalSettings } from '../../local/settings.ts';
 import { callApi, showCluster } from '../../local/stack/api.ts';
+import { awsClient } from '../../local/stack/aws.ts';
 import { DEMO, DEMO_REQUEST, ensureAwake } from '../../local/stack/cluster.ts';
 import { bringUpStack, entryOf } from '../../local/up.ts';
 import { processOf, Quorum } from '../chaos/quorum.ts';
@@ -29,7 +39,10 @@ import { COLLECTION, World } from '../naps/world.ts';
 const stack = new Stack();
 const settings: LocalSettings = { ...stack.settings, metadata: 'aurora' };
 const replicas = new Quorum(stack, DEMO);
+const rds = awsClient(settings, RDSClient);
 const REPLICAS = 2;
+/** That a paused Aurora says nothing, from its first connection on. */
+const RESUME_MS = 15_000;
 const FIRST_START_MS = 20 * 60_000;
 const NAP_MS = 15 * 60_000;
 const CHANGE_MS = 5 * 60_000;
@@ -50,14 +63,31 @@ afterAll(() => world.stop());
 // By itself: where the first start has failed there is no world to stop, and all else is to be stopped nevertheless.
 afterAll(() => leave(settings));
 
-/** What MariaDB has of clusters. */
-async function databases(): Promise<string[]> {
-  const question = ['--batch', '--skip-column-names', '--execute', "SHOW DATABASES LIKE 'redkite%'"];
+async function rowsOf(statement: string): Promise<string[]> {
+  const question = ['--batch', '--skip-column-names', '--execute', statement];
   const answer = await podman(settings, [
     ...['exec', DATABASE_CONTAINER, 'mariadb', '--socket=/run/mysqld/mysqld.sock'],
     ...question,
   ]);
   return answer.split('\n').filter((name) => name !== '');
+}
+
+const databases = () => rowsOf("SHOW DATABASES LIKE 'redkite%'");
+const connections = () => rowsOf("SELECT id FROM information_schema.processlist WHERE user='redkite'");
+const passwordHash = () => rowsOf("SELECT authentication_string FROM mysql.user WHERE user='redkite'");
+
+async function aurora(): Promise<DBCluster> {
+  const { DBClusters: [only = {}] = [] } = await rds.send(new DescribeDBClustersCommand({}));
+  return only;
+}
+
+/** Stands still from now on; `resumed` when replicas have waited for it as for an Aurora that had paused. */
+async function pause(): Promise<{ readonly resumed: Promise<unknown> }> {
+  const pid = Number(await podman(settings, ['inspect', '--format', '{{.State.Pid}}', DATABASE_CONTAINER]));
+  expect(pid).toBeGreaterThan(0);
+  process.kill(pid, 'SIGSTOP');
+  const asked = until('a replica', CHANGE_MS, async () => (await replicas.members())[0], LOOK_AT_ENDS_MS);
+  return { resumed: asked.then(() => sleep(RESUME_MS)).finally(() => process.kill(pid, 'SIGCONT')) };
 }
 
 /** Of a cluster that was created, or has woken, in its present generation. */
@@ -86,6 +116,11 @@ test(
     expect(view.conditions.map(({ status }) => status)).toEqual(['True', 'True', 'True', 'True', 'True']);
     await whole();
     expect(await databases()).toEqual([databaseOf(view)]);
+    expect(await connections()).not.toEqual([]);
+    expect(await aurora()).toMatchObject({
+      Engine: 'aurora-mysql',
+      ServerlessV2ScalingConfiguration: { MinCapacity: 0 },
+    });
   },
   WHOLE_MS,
 );
@@ -109,17 +144,19 @@ describe('what looks after members of etcd', () => {
 });
 
 test(
-  'asleep none of its tasks run; a search wakes it, and every row is there, in another database',
+  'asleep nothing of it keeps Aurora awake; a search wakes both, and every row is there, in another database',
   () =>
     world.explained(async () => {
       await world.asleep();
       expect(await replicas.members()).toEqual([]);
+      expect(await connections()).toEqual([]);
+      const { resumed } = await pause();
       // Whoever asks knows nothing of it.
       const client = world.newClient('node');
       try {
         expect(await client.search(COLLECTION, 0)).toBe(0);
       } finally {
-        await client.close();
+        await Promise.all([client.close(), resumed]);
       }
       const view = await world.awake();
       await sameRows(world);
@@ -145,6 +182,28 @@ test(
       // Which is a change of the catalog.
       await world.withMilvus((milvus) => create(milvus, 'after_the_loss', 1));
       await sameRows(world);
+    }),
+  WHOLE_MS,
+);
+
+test(
+  'RDS rotates the password and reboots, and the same replicas go on',
+  () =>
+    world.explained(async () => {
+      const before = { replicas: await replicas.members(), password: await passwordHash() };
+      const { DBClusterIdentifier, DBClusterMembers: [{ DBInstanceIdentifier } = {}] = [] } = await aurora();
+      await rds.send(
+        new ModifyDBClusterCommand({ DBClusterIdentifier, RotateMasterUserPassword: true, ApplyImmediately: true }),
+      );
+      await rds.send(new RebootDBInstanceCommand({ DBInstanceIdentifier }));
+      await until('the end of the reboot', CHANGE_MS, async () => {
+        const { DBInstances = [] } = await rds.send(new DescribeDBInstancesCommand({ DBInstanceIdentifier }));
+        return DBInstances.find(({ DBInstanceStatus }) => DBInstanceStatus === 'available');
+      });
+      expect(await passwordHash()).not.toEqual(before.password);
+      await world.withMilvus((milvus) => create(milvus, 'after_the_reboot', 1));
+      await sameRows(world);
+      expect(await replicas.members()).toEqual(before.replicas);
     }),
   WHOLE_MS,
 );
@@ -229,7 +288,7 @@ test(
 );
 
 test(
-  'deleted with its data, nothing of it is left on AWS',
+  'deleted with its data, nothing of it is left on AWS, nor in the database',
   () =>
     world.explained(async () => {
       const path = `/clusters/${DEMO}/actions/delete`;
@@ -238,6 +297,7 @@ test(
       const look = async () => ((await showCluster(settings, apiUrl, DEMO)) === undefined ? true : undefined);
       await until(`${DEMO} is gone`, CHANGE_MS, look, LOOK_AT_ENDS_MS);
       expect(await leftOnAws(settings, DEMO)).toEqual([]);
+      await until('no database', CHANGE_MS, async () => (await databases()).length === 0 || undefined, LOOK_AT_ENDS_MS);
     }),
   WHOLE_MS,
 );

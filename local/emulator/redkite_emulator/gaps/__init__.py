@@ -37,6 +37,7 @@ GAPS = (
     "elbv2.state",
     "discovery_state",
     "secrets_password",
+    "aurora",
     "msk_api",
     "msk_topics",
     "cloudformation.msk",

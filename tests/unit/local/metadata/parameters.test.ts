@@ -1,4 +1,4 @@
-/** Local mode has a database for metadata where it is asked for one, and the deployment is told of it as of one of its own. */
+/** Local mode has a database for metadata where it is asked for one. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { recipeFile } from '../../../../local/images/recipe.ts';
@@ -12,12 +12,11 @@ test.each([[undefined], [''], ['etcd']])('REDKITE_METADATA=%s: there is none, an
   expect(await metadataParameters({ ...settings, metadata: 'etcd' })).toEqual({});
 });
 
-test('REDKITE_METADATA=aurora: its address is in this copy of the network, outside of what tasks get', async () => {
+test('REDKITE_METADATA=aurora: the deployment makes one, as on AWS', async () => {
   expect(metadataAsked('aurora')).toBe('aurora');
   expect(await metadataParameters({ ...settings, metadata: 'aurora' })).toEqual({
     REDKITE_METASTORE_IMAGE: expect.stringMatching(/^localhost\/redkite\/metastore:/) as string,
-    REDKITE_METADATA_DATABASE: '10.89.4.251:3306',
-    REDKITE_METADATA_SECRET_ARN: 'arn:aws:secretsmanager:eu-central-1:000000000000:secret:redkite-local-metadata',
+    REDKITE_METADATA_DATABASE: 'aurora',
   });
 });
 
