@@ -4,9 +4,10 @@ import { errorFields, log } from './log.ts';
 import { startService, type Service } from './service.ts';
 import { HELP, loginAdvice, settingsFrom, SettingsError, type Settings } from './settings.ts';
 import { databaseAddress } from './storage/mysql/address.ts';
+import { dropDatabases } from './storage/mysql/drop.ts';
 import { isRefused } from './storage/mysql/failures.ts';
 import { rotatingLogIn } from './storage/mysql/login.ts';
-import { dropDatabase, mysqlStorage } from './storage/mysql/mysql-storage.ts';
+import { mysqlStorage } from './storage/mysql/mysql-storage.ts';
 import { secretReader } from './storage/mysql/secret.ts';
 
 /** Aurora takes some fifteen seconds to resume, and no answer before that is no failure. */
@@ -52,6 +53,10 @@ const database = {
   ...(settings.databaseSecret === '' ? {} : { logIn: rotatingLogIn(secretReader(settings.databaseSecret)) }),
   connectTimeoutMs: CONNECT_TIMEOUT_MS,
   statementTimeoutMs: STATEMENT_TIMEOUT_MS,
+  onFailure: ({ what = 'drop', error, failures }: { what?: string; error: unknown; failures: number }) => {
+    const next = isRefused(error) ? { next: loginAdvice(settings) } : {};
+    log('WARN', 'the database did not answer', { for: what, failures, ...errorFields(error), ...next });
+  },
 };
 
 const storage = mysqlStorage({
@@ -59,10 +64,6 @@ const storage = mysqlStorage({
   mayCreate: settings.createDatabase,
   idleMs: settings.idleCloseMs,
   readConnections: settings.readConnections,
-  onFailure: ({ what, error, failures }) => {
-    const next = isRefused(error) ? { next: loginAdvice(settings) } : {};
-    log('WARN', 'the database did not answer', { for: what, failures, ...errorFields(error), ...next });
-  },
   onRecovery: (what) => {
     log('INFO', 'the database answers again', { for: what });
   },
@@ -72,20 +73,26 @@ const storage = mysqlStorage({
   },
 });
 
-/** What is left behind costs a few megabytes: no reason to stop serving. */
-async function dropFormer(name: string): Promise<void> {
+/** False where they are left behind, which costs a few megabytes: no reason to stop serving. */
+async function drop(databases: readonly string[]): Promise<boolean> {
   try {
-    await dropDatabase(database, name);
-    log('INFO', 'the former database is gone', { database: name });
+    await dropDatabases(database, databases);
+    log('INFO', 'databases are gone', { databases });
+    return true;
   } catch (error) {
-    log('WARN', 'the former database was not dropped', { database: name, ...errorFields(error) });
+    log('WARN', 'databases were not dropped', { databases, ...errorFields(error) });
+    return false;
   }
 }
+
+const own = database.address.database;
+const former = ['', own].includes(settings.formerDatabase) ? [] : [settings.formerDatabase];
+if (settings.drop) process.exit((await drop([own, ...former])) ? 0 : 1);
 
 try {
   service = await startService(settings, storage, log);
   log('INFO', 'serving', { listen: settings.listen, port: service.port });
-  if (settings.formerDatabase !== '') await dropFormer(settings.formerDatabase);
+  if (former.length > 0) await drop(former);
 } catch (error) {
   log('ERROR', 'could not start', errorFields(error));
   process.exit(1);

@@ -172,6 +172,7 @@ export async function startService(settings: Settings, storage: Storage, log: Lo
       writes.giveUp();
       streams.end();
       await Promise.race([answered, sleep(LAST_ANSWERS_MS, undefined, { ref: false })]);
+      // Without channelz this ends no connection that is left: those go with the process.
       server.forceShutdown();
       await storage.close();
     },

@@ -24,6 +24,7 @@ const OPTIONS = {
     default: '',
     help: 'dropped once this one is served: the name of one that it has taken the place of',
   },
+  drop: { default: 'false', help: 'true: nothing is served; the database and the former one are dropped, and it ends' },
   'advertise-client-url': { default: '', help: 'what the member list tells; by default where it listens' },
   'max-request-bytes': { default: '1572864', help: 'a larger write is refused, as by etcd' },
   'max-txn-ops': { default: '128', help: 'operations of one transaction, as with etcd' },
@@ -53,6 +54,7 @@ export interface Settings {
   readonly createDatabase: boolean;
   /** Empty: none. */
   readonly formerDatabase: string;
+  readonly drop: boolean;
   readonly advertiseClientUrl: string;
   readonly maxRequestBytes: number;
   readonly maxTxnOps: number;
@@ -110,14 +112,15 @@ export function settingsFrom(
       throw new SettingsError(`--${name} is a whole number of at least ${least}.`);
     return value;
   };
+  const flag = (name: OptionName): boolean => {
+    if (!['true', 'false'].includes(given(name))) throw new SettingsError(`--${name} is true or false.`);
+    return given(name) === 'true';
+  };
   const certFile = given('cert-file');
   const keyFile = given('key-file');
   const trustedCaFile = given('trusted-ca-file');
   if ((certFile === '') !== (keyFile === '')) throw new SettingsError('--cert-file and --key-file belong together.');
   if (certFile === '' && trustedCaFile !== '') throw new SettingsError('--trusted-ca-file needs --cert-file.');
-  const createDatabase = given('create-database');
-  if (createDatabase !== 'true' && createDatabase !== 'false')
-    throw new SettingsError('--create-database is true or false.');
   const name = given('user');
   const passwordFile = given('password-file');
   const password = passwordFile === '' ? env['METASTORE_PASSWORD'] : readFile(passwordFile).trimEnd();
@@ -127,7 +130,8 @@ export function settingsFrom(
     listen: given('listen'),
     database: given('database'),
     databaseSecret: given('database-secret'),
-    createDatabase: createDatabase === 'true',
+    createDatabase: flag('create-database'),
+    drop: flag('drop'),
     formerDatabase: given('former-database'),
     advertiseClientUrl: given('advertise-client-url'),
     maxRequestBytes: whole('max-request-bytes', 1024),

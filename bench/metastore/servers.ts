@@ -1,15 +1,13 @@
 /** What is compared, all of it as processes on loopback: the metastore and kine on one MariaDB, and etcd. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { LocalSettings } from '../../local/settings.ts';
 import { ensureGoProgram, type GoProgram } from '../../local/setup/go-program.ts';
-import { bundle } from '../../metastore/bundle.ts';
 import { startEtcd } from '../../tests/fixtures/etcd.ts';
 import { freePorts } from '../../tests/fixtures/ports.ts';
-import { imageArguments } from '../../tests/metastore/world/image.ts';
-import { startDatabase } from '../../tests/metastore/world/database.ts';
-import { listens, part, type Described } from '../../tests/metastore/world/process.ts';
+import { listens, part } from '../../tests/metastore/world/process.ts';
+import { startService } from '../../tests/metastore/world/service.ts';
 import type { Part } from '../../tests/metastore/world/world.ts';
 
 const REPLICAS = 3;
@@ -40,31 +38,15 @@ export async function startServers(
     for (const end of ends.toReversed()) await end();
     rmSync(folder, { recursive: true, force: true });
   };
-  const start = async (endpoint: string, described: Pick<Described, 'name' | 'command' | 'args'>) => {
-    const { name } = described;
-    const one = part({ ...described, logFile: join(folder, `${name}.log`), ready: () => listens(endpoint) });
-    ends.push(() => one.kill());
-    await one.start();
-    return one;
-  };
   try {
-    const database = await startDatabase(folder, DATABASE_FLAGS);
-    ends.push(() => database.kill());
-    const file = join(folder, 'metastore.mjs');
-    writeFileSync(file, await bundle());
-    const [kine = '', ...ours] = (await freePorts(1 + REPLICAS)).map((port) => `127.0.0.1:${port}`);
-    const replicas = await Promise.all(
-      ours.map((endpoint, index) =>
-        start(endpoint, {
-          name: `replica-${index}`,
-          command: process.execPath,
-          args: [...imageArguments(file, endpoint), '--database', database.url],
-        }),
-      ),
-    );
+    const service = await startService({ replicas: REPLICAS, databaseFlags: DATABASE_FLAGS });
+    ends.push(service.close);
+    const { endpoints: ours, replicas, database } = service;
+    const [kine = ''] = (await freePorts(1)).map((port) => `127.0.0.1:${port}`);
     const { username, password, host } = new URL(database.url);
     // One process: more of them would only read along what it writes, on the same processor.
-    await start(kine, {
+    const peer = part({
+      ...{ logFile: join(folder, 'kine.log'), ready: () => listens(kine) },
       name: 'kine',
       command: kineProgram,
       args: [
@@ -72,6 +54,8 @@ export async function startServers(
         ...['--datastore-max-idle-connections', String(connections), '--metrics-bind-address', '0'],
       ],
     });
+    ends.push(() => peer.kill());
+    await peer.start();
     const quorum = await startEtcd({ members: 3 });
     ends.push(quorum.close);
     return { ours, kine: [kine], etcd: quorum.endpoints, replicas, close };

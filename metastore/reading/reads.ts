@@ -17,8 +17,8 @@ import {
 import { View } from '../engine/view.ts';
 import { inTime } from '../in-time.ts';
 import { dropGone, waitFor, type Waiting } from '../waiting.ts';
-import { AbandonedError, StoreClosedError, type RangeQuery, type Storage } from '../storage/storage.ts';
-import { unexpected } from '../writing/writes.ts';
+import { AbandonedError, TooMuchError, type RangeQuery, type Storage } from '../storage/storage.ts';
+import { refusalFor } from '../refusal.ts';
 import { PageCounts } from './page-counts.ts';
 
 export interface ReadsOptions {
@@ -93,8 +93,11 @@ export class Reads {
     } catch (error) {
       // Everybody has been told that it took too long.
       if (error instanceof AbandonedError) return;
-      if (!(error instanceof StoreClosedError)) this.options.onFault(error);
-      const answer = error instanceof StoreClosedError ? rpcError('stopped') : unexpected(error);
+      if (error instanceof TooMuchError && entries.length > 1) {
+        for (const entry of entries) if (!entry.waiting.over) await this.snapshot([entry]);
+        return;
+      }
+      const answer = refusalFor(error, this.options.onFault);
       for (const { waiting } of entries) waiting.settle(answer);
     }
   }

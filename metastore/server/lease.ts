@@ -7,7 +7,8 @@ import type { Renewals } from '../lease/renewals.ts';
 import type { Storage } from '../storage/storage.ts';
 import type { Writes } from '../writing/writes.ts';
 import type { HeaderOf } from './encode.ts';
-import { asRpcError, unary, type CallContext } from './unary.ts';
+import { refusalFor } from '../refusal.ts';
+import { unary, type CallContext } from './unary.ts';
 import { fromBigint, toBigint, toNumber, type Int64, type Received } from './wire-types.ts';
 
 export interface LeaseOptions extends CallContext {
@@ -29,7 +30,7 @@ interface IdMessage {
 function keepAlive(options: LeaseOptions, call: ServerDuplexStream<Received, object>): void {
   const { renewals, header } = options;
   const fail = (error: unknown) => {
-    const { code, details } = asRpcError(error, options);
+    const { code, details } = refusalFor(error, options.onFault);
     call.emit('error', { code, details });
   };
   try {

@@ -2,7 +2,7 @@
 import type { EventEmitter } from 'node:events';
 import { status, type handleUnaryCall, type Metadata, type ServerUnaryCall } from '@grpc/grpc-js';
 import { RpcError } from '../engine/errors.ts';
-import { unexpected } from '../writing/writes.ts';
+import { refusalFor } from '../refusal.ts';
 import type { Received } from './wire-types.ts';
 
 /** Throws when the caller may not. */
@@ -20,11 +20,6 @@ export interface CallContext {
   readonly onFault: (error: unknown) => void;
 }
 
-export function asRpcError(error: unknown, { onFault }: CallContext): RpcError {
-  if (!(error instanceof RpcError)) onFault(error);
-  return unexpected(error);
-}
-
 export function unary(context: CallContext, handler: Handler): handleUnaryCall<Received, object> {
   const answer = async (call: ServerUnaryCall<Received, object>): Promise<object> => {
     context.onCall();
@@ -37,7 +32,7 @@ export function unary(context: CallContext, handler: Handler): handleUnaryCall<R
         callback(null, response);
       },
       (error: unknown) => {
-        const { code, details } = asRpcError(error, context);
+        const { code, details } = refusalFor(error, context.onFault);
         callback({ code, details });
       },
     );

@@ -10,7 +10,8 @@ import { ALL_WATCHES, WatchStream, type WatchOutput } from '../watch/stream.ts';
 import type { Watcher, WatchSpec } from '../watch/watcher.ts';
 import { keyValue, type HeaderOf } from './encode.ts';
 import { takesMore } from './takes-more.ts';
-import { asRpcError, type CallContext } from './unary.ts';
+import { refusalFor } from '../refusal.ts';
+import type { CallContext } from './unary.ts';
 import { messageSize, toBuffer, toNumber, type Bytes, type Int64, type Received } from './wire-types.ts';
 
 export interface WatchOptions extends CallContext {
@@ -114,7 +115,7 @@ function outputTo(call: Call, options: WatchOptions): WatchOutput {
       write({ header: header(revision), watchId });
     },
     broken: (error) => {
-      const { code, details } = asRpcError(error, options);
+      const { code, details } = refusalFor(error, options.onFault);
       call.emit('error', { code, details });
     },
     isFull: () => full,
@@ -137,7 +138,7 @@ export function watchService(options: WatchOptions): UntypedServiceImplementatio
       options.guard(call.metadata);
       return undefined;
     } catch (error) {
-      return asGoText(asRpcError(error, options));
+      return asGoText(refusalFor(error, options.onFault));
     }
   }
 

@@ -126,6 +126,11 @@ export class AbandonedError extends Error {
   override readonly name = 'AbandonedError';
 }
 
+/** What was to be read at once does not fit into this replica. Nothing has changed; asked for one by one, most of it may. */
+export class TooMuchError extends Error {
+  override readonly name = 'TooMuchError';
+}
+
 /** The store was closed while somebody waited. */
 export class StoreClosedError extends Error {
   override readonly name = 'StoreClosedError';

@@ -2,13 +2,13 @@
  * Group commit: while one group of writes is being committed, the next one gathers. Nobody waits for a group to fill; alone, a
  * write goes at once.
  */
-import { status } from '@grpc/grpc-js';
 import type { ApplyOptions } from '../engine/apply.ts';
-import { RpcError, rpcError } from '../engine/errors.ts';
+import { rpcError } from '../engine/errors.ts';
 import { footprintOf } from '../engine/footprint.ts';
 import type { AnswerOf, WriteAnswer, WriteRequest } from '../engine/requests.ts';
 import type { Change, WriteState } from '../engine/write-state.ts';
-import { AbandonedError, StoreClosedError, type Storage } from '../storage/storage.ts';
+import { refusalFor } from '../refusal.ts';
+import { AbandonedError, TooMuchError, type Storage } from '../storage/storage.ts';
 import { dropGone, waitFor, type Waiting } from '../waiting.ts';
 import { decideGroup, type GroupResult } from './decide.ts';
 import { groupSize, type GroupLimits } from './grouping.ts';
@@ -90,8 +90,11 @@ export class Writes {
     } catch (error) {
       // Everybody has been told that it took too long.
       if (error instanceof AbandonedError) return;
-      if (!(error instanceof StoreClosedError)) this.options.onFault(error);
-      const answer = error instanceof StoreClosedError ? rpcError('stopped') : unexpected(error);
+      if (error instanceof TooMuchError && group.length > 1) {
+        for (const entry of group) if (!entry.waiting.over) await this.commit([entry]);
+        return;
+      }
+      const answer = refusalFor(error, this.options.onFault);
       for (const entry of group) entry.waiting.settle(answer);
     }
   }
@@ -107,9 +110,4 @@ export class Writes {
   giveUp(): void {
     for (const entry of this.committing) entry.waiting.settle(rpcError('timeout'));
   }
-}
-
-/** A fault of ours: what it was is in the log, and not for clients. */
-export function unexpected(error: unknown): RpcError {
-  return error instanceof RpcError ? error : new RpcError(status.INTERNAL, 'metastore: internal error');
 }

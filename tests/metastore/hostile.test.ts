@@ -3,9 +3,12 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { connect as connectHttp2, type ClientHttp2Session, type IncomingHttpHeaders } from 'node:http2';
 import { createConnection } from 'node:net';
+import { scanCatalog } from '../../functions/common/archive/scan.ts';
+import { connectEtcd, prefixEnd } from '../../functions/common/etcd/client.ts';
 import { methodDefinition } from '../../functions/common/etcd/descriptor.ts';
 import { METASTORE } from '../../functions/common/releases/profiles.ts';
 import { until } from '../chaos/stack.ts';
+import { fieldKey, fill } from '../fixtures/archive.ts';
 import { apiClient } from './differential/client.ts';
 import { startEtcdWorld } from './world/etcd.ts';
 import { openSockets, peakMemory } from './world/process.ts';
@@ -20,7 +23,7 @@ let metastore: World;
 
 beforeAll(async () => {
   // Connections to the database close soon, unless a watch that was left behind keeps asking.
-  const flags = ['--idle-close-ms', '100'];
+  const flags = ['--idle-close-ms', '100', '--request-timeout-ms', '60000'];
   [etcd, metastore] = await Promise.all([startEtcdWorld(1), startService({ replicas: 1, flags })]);
 });
 afterAll(() => Promise.all([etcd.close(), metastore.close()]));
@@ -131,5 +134,37 @@ test('streams that are left half open keep nobody waiting, and go with their con
       expect(await put(metastore, randomBytes(MIB / 8))).toHaveProperty('answer');
   } finally {
     session.destroy();
+  }
+});
+
+test('more keys at once than a replica can hold are refused, and nobody who came with them is', async () => {
+  const keys = 120_000;
+  const prefix = fieldKey(0).slice(0, -10);
+  const all = { key: prefix, rangeEnd: prefixEnd(prefix) };
+  const client = connectEtcd(metastore.endpoints, { timeoutMs: 60_000 });
+  const refused = (asked: Promise<unknown>) => expect(asked).rejects.toThrow('more keys than a replica can hold');
+  try {
+    await Promise.all([0, 1, 2, 3].map((part) => fill(client, keys / 4, 200, (part * keys) / 4)));
+    await Promise.all([
+      refused(client.range(all)),
+      client.get(fieldKey(0)),
+      refused(client.range({ ...all, keysOnly: true })),
+    ]);
+    await Promise.all([refused(client.deleteRange(all)), client.put({ key: KEY, value: KEY })]);
+    let archived = 0;
+    for await (const page of scanCatalog(client, {
+      mode: 'linearizable',
+      pageBytes: 16 * MIB,
+      pageTimeoutMs: 60_000,
+    })) {
+      archived += page.keys;
+    }
+    expect(archived).toBe(keys + 1);
+    // Just below what is refused.
+    const most = { key: prefix, rangeEnd: fieldKey(35_000) };
+    expect((await client.range(most)).kvs).toHaveLength(35_000);
+    expect(await client.deleteRange(most)).toMatchObject({ deleted: 35_000 });
+  } finally {
+    client.close();
   }
 });

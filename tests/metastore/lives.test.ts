@@ -164,7 +164,8 @@ test('what a cluster had when it fell asleep is there when it wakes, in another 
 });
 
 test('the password is rotated while they run, and no request fails', async () => {
-  const { etcd, end } = await begin({ name: 'rotated' });
+  // Its own database is never the former one, whatever it is told.
+  const { etcd, end } = await begin({ name: 'rotated', former: 'rotated' });
   const rotate = async (password: string, stage: string) => {
     const version = { SecretId: databaseSecretArn, SecretString: secretOf(password), VersionStages: [stage] };
     await secrets.send(new PutSecretValueCommand(version));

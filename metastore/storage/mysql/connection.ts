@@ -1,12 +1,18 @@
 /** One connection of the driver: statements in one packet, answers as arrays of rows, and a bound on how long each takes. */
+import type { Socket } from 'node:net';
 import mysql from 'mysql2';
+import { TooMuchError } from '../storage.ts';
 import type { DatabaseAddress } from './address.ts';
 import type { Login, LogIn } from './login.ts';
+import { UNBOUNDED, weightOf, type Room } from './room.ts';
 import { toNumber, type Row, type Rows } from './rows.ts';
 
 export interface Session {
-  /** Statements sent together; their answers in the same order. One that fails keeps those behind it from being run. */
-  readonly run: (statements: readonly string[]) => Promise<readonly Rows[]>;
+  /**
+   * Statements sent together; their answers in the same order. One that fails keeps those behind it from being run. Throws TooMuchError as soon
+   * as they outgrow `room`: the session is to be destroyed then.
+   */
+  readonly run: (statements: readonly string[], room?: Room) => Promise<readonly Rows[]>;
   /** At once, without a word to the database. */
   readonly destroy: () => void;
   /** Says goodbye. */
@@ -93,6 +99,39 @@ function connected(options: mysql.ConnectionOptions): Promise<mysql.Connection> 
   });
 }
 
+/** Of a statement without rows the answer is what the driver says of it. */
+function answersTo(connection: mysql.Connection, query: mysql.QueryOptions, room: Room): Promise<readonly Rows[]> {
+  const { promise, resolve, reject } = Promise.withResolvers<readonly Rows[]>();
+  const answers: unknown[] = [];
+  const weight = { statement: 0, packet: 0 };
+  let rows: Row[] = [];
+  // A query without a callback is not told that its connection has gone.
+  connection.once('error', reject);
+  connection
+    .query(query)
+    .on('error', reject)
+    .on('fields', () => {
+      rows = [];
+      answers.push(rows);
+      weight.statement = 0;
+    })
+    .on('result', (row: unknown) => {
+      if (!Array.isArray(row)) {
+        answers[answers.length - 1] = row;
+        return;
+      }
+      const own = weightOf(row as Row);
+      weight.statement += own;
+      weight.packet += own;
+      if (weight.statement > room.statement || weight.packet > room.packet) reject(new TooMuchError());
+      else rows.push(row as Row);
+    })
+    .on('end', () => {
+      resolve(answers as Rows[]);
+    });
+  return promise.finally(() => connection.off('error', reject));
+}
+
 export async function openSession(options: SessionOptions, database?: string): Promise<Session> {
   const connect = (login: Login) => connected(settings(options, login, database));
   const connection = await (options.logIn?.(connect) ?? connect(options.address));
@@ -103,14 +142,8 @@ export async function openSession(options: SessionOptions, database?: string): P
   connection.on('end', () => {
     broken = true;
   });
-  const run = (statements: readonly string[]) =>
-    new Promise<readonly Rows[]>((resolve, reject) => {
-      connection.query({ sql: statements.join(';'), timeout: options.statementTimeoutMs }, (error, answer) => {
-        if (error !== null) reject(error);
-        // One statement is answered by its rows alone.
-        else resolve((statements.length === 1 ? [answer] : answer) as unknown as readonly Rows[]);
-      });
-    });
+  const run = (statements: readonly string[], room = UNBOUNDED) =>
+    answersTo(connection, { sql: statements.join(';'), timeout: options.statementTimeoutMs }, room);
   try {
     const answers = await run([...SETUP, ...options.setup, FACTS]);
     const mostPacketBytes = longestPacket(answers.at(-1)?.[0]);
@@ -119,6 +152,8 @@ export async function openSession(options: SessionOptions, database?: string): P
       destroy: () => {
         broken = true;
         connection.destroy();
+        // The driver closes its own half alone, and would read an answer to its end, with the lock held meanwhile.
+        (connection as { stream?: Socket }).stream?.destroy();
       },
       end: () => {
         broken = true;

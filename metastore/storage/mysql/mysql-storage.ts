@@ -1,7 +1,6 @@
 /** The store on MySQL 8 (Aurora) or MariaDB. */
 import { randomBytes } from 'node:crypto';
 import type { Storage } from '../storage.ts';
-import { databaseName } from './address.ts';
 import { openSession, type Session, type SessionOptions } from './connection.ts';
 import { isRefused, isUnknownDatabase } from './failures.ts';
 import { DatabaseLostError, migrate } from './migrate.ts';
@@ -12,9 +11,7 @@ import { MOST_KEY_BYTES } from './schema.ts';
 import { expiredLeases, HEAD, leaseDetail, renewal, trimming } from './text.ts';
 import { Writer, WRITER_SETUP } from './writer.ts';
 
-type Reached = Omit<SessionOptions, 'setup'>;
-
-export interface MysqlOptions extends Reached {
+export interface MysqlOptions extends Omit<SessionOptions, 'setup'> {
   /** False: it has been served before, and is waited for where it is not there, or empty. */
   readonly mayCreate: boolean;
   /** A connection that nobody needed for this long is closed. */
@@ -30,18 +27,6 @@ export interface MysqlOptions extends Reached {
 
 /** Large enough to keep up with writes, small enough that nobody waits for it. */
 const TRIMMED_AT_ONCE = 1000;
-
-/** Tried once; one that is not there is no failure. Throws for a name that is none, and for the store's own. */
-export async function dropDatabase(options: Reached, name: string): Promise<void> {
-  const database = databaseName(name);
-  if (database === options.address.database) throw new Error(`${database} is in use: it is not dropped.`);
-  const session = await openSession({ ...options, setup: [] });
-  try {
-    await session.run([`DROP DATABASE IF EXISTS \`${database}\``]);
-  } finally {
-    session.end();
-  }
-}
 
 export function mysqlStorage(options: MysqlOptions): Storage & { readonly connections: () => number } {
   const { address, idleMs } = options;

@@ -5,6 +5,7 @@ import type { KeyValue } from '../../engine/model.ts';
 import type { WriteState } from '../../engine/write-state.ts';
 import type { HistoryPage, HistoryQuery, RangeQuery, RangeResult, Snapshot } from '../storage.ts';
 import type { Session } from './connection.ts';
+import { ROOM_FOR_RANGES, ROOM_FOR_STATE } from './room.ts';
 import {
   merged,
   readState,
@@ -33,7 +34,7 @@ export const READER_SETUP = ['SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE
 export const BEGIN = 'START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY';
 
 export async function readFootprint(session: Session, footprint: Footprint): Promise<WriteState> {
-  const answers = await session.run([BEGIN, HEAD, ...stateOf(footprint), 'COMMIT']);
+  const answers = await session.run([BEGIN, HEAD, ...stateOf(footprint), 'COMMIT'], ROOM_FOR_STATE);
   return readState(footprint, answers.slice(1, -1));
 }
 
@@ -74,13 +75,16 @@ export async function readRanges(session: Session, queries: readonly RangeQuery[
   for (const query of queries) if (isPlainPoint(query)) points.add(mapKey(query.range.from));
   const parts = queries.map((query): Part => ({ query, statements: isPlainPoint(query) ? [] : statementsOf(query) }));
   const mayCount = queries.some(({ limit, countOnly }) => limit > 0 && !countOnly);
-  const answers = await session.run([
-    BEGIN,
-    HEAD,
-    ...(points.size > 0 ? [keysAmong(points)] : []),
-    ...parts.flatMap(({ statements }) => statements),
-    ...(mayCount ? [] : ['COMMIT']),
-  ]);
+  const answers = await session.run(
+    [
+      BEGIN,
+      HEAD,
+      ...(points.size > 0 ? [keysAmong(points)] : []),
+      ...parts.flatMap(({ statements }) => statements),
+      ...(mayCount ? [] : ['COMMIT']),
+    ],
+    ROOM_FOR_RANGES,
+  );
   const head = toHead(answers[1]);
   let position = 2;
   const found = new Map<string, KeyValue>();

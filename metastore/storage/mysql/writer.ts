@@ -10,6 +10,7 @@ import type { Change, WriteState } from '../../engine/write-state.ts';
 import type { Decision, IsWanted } from '../storage.ts';
 import type { Session } from './connection.ts';
 import type { Pool } from './pool.ts';
+import { ROOM_FOR_STATE } from './room.ts';
 import { readState, toNumber } from './rows.ts';
 import { changeStatements, headUpdate, LOCKED_HEAD, stateOf, writerBatch, writerUpdate } from './text.ts';
 
@@ -64,7 +65,10 @@ export class Writer {
     return this.pool.run(async (session) => {
       if (sent !== undefined && (await this.wasCommitted(session, sent.batch))) return sent.result;
       sent = undefined;
-      const answers = await session.run([WAIT_IN_TRANSACTION, 'START TRANSACTION', LOCKED_HEAD, ...stateOf(footprint)]);
+      const answers = await session.run(
+        [WAIT_IN_TRANSACTION, 'START TRANSACTION', LOCKED_HEAD, ...stateOf(footprint)],
+        ROOM_FOR_STATE,
+      );
       const { change, result } = decide(readState(footprint, answers.slice(2)));
       if (change === undefined) {
         await session.run(['ROLLBACK', WAIT_OUTSIDE]);

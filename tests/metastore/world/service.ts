@@ -8,7 +8,7 @@ import { imageArguments } from './image.ts';
 import { mariadbPrograms } from './mariadb-programs.ts';
 import { startDatabase } from './database.ts';
 import { listens, part } from './process.ts';
-import type { World } from './world.ts';
+import type { Database, World } from './world.ts';
 
 export interface ServiceOptions {
   readonly replicas: number;
@@ -16,6 +16,7 @@ export interface ServiceOptions {
   readonly clocks?: boolean;
   /** Of each replica, as on its command line. */
   readonly flags?: readonly string[];
+  readonly databaseFlags?: readonly string[];
 }
 
 /** A clock that is read through libfaketime, and the way to set it. Timers go on as they were: a clock that is set does not stop them. */
@@ -39,11 +40,12 @@ export async function startService({
   replicas: count,
   clocks: settable = false,
   flags = [],
-}: ServiceOptions): Promise<World> {
+  databaseFlags = [],
+}: ServiceOptions): Promise<World & { readonly database: Database }> {
   const folder = mkdtempSync(join(tmpdir(), 'redkite-metastore-'));
   const file = join(folder, 'metastore.mjs');
   writeFileSync(file, await bundle());
-  const database = await startDatabase(folder);
+  const database = await startDatabase(folder, databaseFlags);
   const endpoints = (await freePorts(count)).map((port) => `127.0.0.1:${port}`);
   const { fakeTime } = await mariadbPrograms();
   const clocks = settable ? endpoints.map((_, index) => clock(fakeTime, join(folder, `clock-${index}`))) : [];

@@ -9,7 +9,7 @@ import {
 import { decideLook } from '../../../metastore/lease/next-look.ts';
 import { loginAdvice, settingsFrom } from '../../../metastore/settings.ts';
 import { databaseAddress } from '../../../metastore/storage/mysql/address.ts';
-import { dropDatabase } from '../../../metastore/storage/mysql/mysql-storage.ts';
+import { dropDatabases } from '../../../metastore/storage/mysql/drop.ts';
 import { backoffMs, RECONNECTING } from '../../../metastore/storage/mysql/backoff.ts';
 import { MIGRATIONS, planMigration, SCHEMA_VERSION } from '../../../metastore/storage/mysql/schema.ts';
 import { decideCompaction } from '../../../metastore/upkeep/auto-compaction.ts';
@@ -195,14 +195,14 @@ describe('the address of the database', () => {
     });
     expect(databaseAddress('mysql://u@[::1]/d')).toMatchObject({ host: '::1', port: 3306, tls: undefined });
   });
-  test('the database in use is never dropped, nor what is no name', async () => {
+  test('nothing is dropped where one is no name', async () => {
     const options = {
       address: databaseAddress('mysql://u@127.0.0.1:1/d'),
       connectTimeoutMs: 100,
       statementTimeoutMs: 100,
+      onFailure: () => undefined,
     };
-    await expect(dropDatabase(options, 'd')).rejects.toThrow('in use');
-    await expect(dropDatabase(options, 'a`b')).rejects.toThrow('no name of a database');
+    await expect(dropDatabases(options, ['d', 'a`b'])).rejects.toThrow('no name of a database');
   });
   test('a wrong one is refused without being repeated', () => {
     expect(() => databaseAddress('postgres://u:hidden@h/d')).toThrow(/^The database is given as mysql/);
