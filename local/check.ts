@@ -6,6 +6,7 @@ import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'nod
 import { availableParallelism } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { execa } from 'execa';
+import { eachAtOnce } from '../functions/common/lambda/at-once.ts';
 import { ensureActionlint, ensureCheckov } from './setup/checkers.ts';
 import { ensurePython } from './setup/python.ts';
 import type { LocalSettings } from './settings.ts';
@@ -178,19 +179,15 @@ const MOST_AT_ONCE = 4;
 
 /** Says of each how it went. Resolves to whether they held, without those of which that cannot be said here. */
 async function sideBySide(checks: readonly Check[]): Promise<boolean[]> {
-  const left = checks.values();
   const held: boolean[] = [];
-  const lane = async () => {
-    for (const { name, run } of left) {
-      const wrong = await run().catch((error: unknown) => (error instanceof CouldNotAsk ? error : String(error)));
-      if (wrong instanceof CouldNotAsk) {
-        say(`UNSURE ${name}: ${wrong.message}`);
-        continue;
-      }
-      held.push(wrong === undefined);
-      say(wrong === undefined ? `ok     ${name}` : `FAILED ${name}\n${wrong}\n`);
+  await eachAtOnce(checks, Math.min(MOST_AT_ONCE, availableParallelism()), async ({ name, run }) => {
+    const wrong = await run().catch((error: unknown) => (error instanceof CouldNotAsk ? error : String(error)));
+    if (wrong instanceof CouldNotAsk) {
+      say(`UNSURE ${name}: ${wrong.message}`);
+      return;
     }
-  };
-  await Promise.all(Array.from({ length: Math.min(MOST_AT_ONCE, availableParallelism()) }, lane));
+    held.push(wrong === undefined);
+    say(wrong === undefined ? `ok     ${name}` : `FAILED ${name}\n${wrong}\n`);
+  });
   return held;
 }

@@ -1,4 +1,5 @@
 /** Many clusters, some of them at a time. */
+import { eachAtOnce } from '../common/lambda/at-once.ts';
 import { messageOf } from '../common/lambda/errors.ts';
 
 export interface Failed {
@@ -13,17 +14,13 @@ export async function inLanes<Item>(
   nameOf: (cluster: Item) => string,
   work: (cluster: Item) => Promise<void>,
 ): Promise<Failed[]> {
-  const left = [...clusters];
   const failed: Failed[] = [];
-  const lane = async (): Promise<void> => {
-    for (let cluster = left.shift(); cluster !== undefined; cluster = left.shift()) {
-      try {
-        await work(cluster);
-      } catch (error) {
-        failed.push({ cluster: nameOf(cluster), reason: messageOf(error) });
-      }
+  await eachAtOnce(clusters, lanes, async (cluster) => {
+    try {
+      await work(cluster);
+    } catch (error) {
+      failed.push({ cluster: nameOf(cluster), reason: messageOf(error) });
     }
-  };
-  await Promise.all(Array.from({ length: lanes }, lane));
+  });
   return failed;
 }

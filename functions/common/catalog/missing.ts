@@ -5,8 +5,17 @@
  */
 import { mergeByKey } from '../archive/compare.ts';
 import type { ObjectStore } from '../archive/store/store.ts';
-import { indexBuilds, logFiles, summarizeSegments, type Blocks, type NamedFile, type SegmentSummary } from './files.ts';
+import {
+  indexBuilds,
+  logFiles,
+  summarizeSegments,
+  type Blocks,
+  type IndexBuild,
+  type NamedFile,
+  type SegmentSummary,
+} from './files.ts';
 import { LOG_KINDS, logFolder } from './layout.ts';
+import { eachAtOnce } from '../lambda/at-once.ts';
 import { MOST_NAMED, boundedText } from '../lambda/bounded.ts';
 
 /** Listings at the same time, beside one for each kind of log. */
@@ -61,7 +70,8 @@ class Tally {
   }
 }
 
-async function* listed(objects: ObjectStore, prefix: string) {
+/** Keys as bytes, in whose order archives have theirs. */
+export async function* listed(objects: ObjectStore, prefix: string) {
   for await (const { key } of objects.list(prefix)) yield { key: Buffer.from(key) };
 }
 
@@ -76,21 +86,17 @@ export async function checkCatalog(blocks: Blocks, objects: ObjectStore, cluster
       if (right === undefined) tally.absent(left);
     }
   };
-  const builds = indexBuilds(blocks, cluster, dropped);
-  const lane = async () => {
-    for (let next = await builds.next(); next.done !== true; next = await builds.next()) {
-      const { folder, files } = next.value;
-      const there = new Set<string>();
-      for await (const { key } of objects.list(folder)) there.add(key);
-      for (const file of files) {
-        tally.named += 1;
-        if (!there.has(file.key.toString())) tally.absent(file);
-      }
+  const compareBuild = async ({ folder, files }: IndexBuild) => {
+    const there = new Set<string>();
+    for await (const { key } of objects.list(folder)) there.add(key);
+    for (const file of files) {
+      tally.named += 1;
+      if (!there.has(file.key.toString())) tally.absent(file);
     }
   };
   await Promise.all([
     ...LOG_KINDS.map((kind) => compare(logFiles(blocks, cluster, kind, dropped), logFolder(kind))),
-    ...Array.from({ length: BUILDS_AT_ONCE }, lane),
+    eachAtOnce(indexBuilds(blocks, cluster, dropped), BUILDS_AT_ONCE, compareBuild),
   ]);
   return { files: tally.result(), unflushed };
 }
