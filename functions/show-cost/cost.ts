@@ -2,7 +2,7 @@
 import type { ReadableStore } from '../common/archive/store/store.ts';
 import type { ClusterRecord } from '../common/cluster/record.ts';
 import type { DeploymentFacts } from '../common/cost/estimate.ts';
-import { monthHours, monthOf, NO_SUMS } from '../common/cost/hours.ts';
+import { monthHours, monthOf, NO_SUMS, recentHours, recentMonths } from '../common/cost/hours.ts';
 import { readOwnPrices } from '../common/cost/own-prices.ts';
 import { choosePrices } from '../common/cost/prices.ts';
 import { invalidFields } from '../common/http/api.ts';
@@ -31,7 +31,9 @@ export async function showCost(
   now: Date,
 ): Promise<CostView> {
   const wanted = month ?? monthOf(now);
-  const besides = Promise.all([readOwnPrices(settings), getFleetSize(registry), getMonthSums(registry, name, wanted)]);
+  const months = [...new Set([wanted, ...recentMonths(now)])];
+  const kept = Promise.all(months.map(async (each) => (await getMonthSums(registry, name, each)) ?? NO_SUMS));
+  const besides = Promise.all([readOwnPrices(settings), getFleetSize(registry), kept]);
   // What is wrong with it is told below, and of no interest where there is no such cluster.
   besides.catch(() => undefined);
   const record = await sought;
@@ -43,6 +45,7 @@ export async function showCost(
     ...{ cluster: record.name, spec: record.spec, deployment, clusters },
     prices: choosePrices(region, own),
     own: own !== undefined,
-    hours: monthHours(wanted, sums ?? NO_SUMS, record, now),
+    hours: monthHours(wanted, sums[0] ?? NO_SUMS, record, now),
+    days: recentHours(sums, record, now),
   });
 }

@@ -17,6 +17,8 @@ export interface MonthSums {
   readonly seconds: Readonly<Partial<Record<Phase, number>>>;
   /** How often a phase was left. */
   readonly times: Readonly<Partial<Record<Phase, number>>>;
+  /** Seconds with tasks, by day (`2026-11-03`). */
+  readonly days?: Readonly<Record<string, number>>;
 }
 
 export const NO_SUMS: MonthSums = { seconds: {}, times: {} };
@@ -121,4 +123,43 @@ export function monthHours(month: string, sums: MonthSums, present: PresentPhase
     wakes: sums.times.waking ?? 0,
     sleeps: sums.times['falling-asleep'] ?? 0,
   };
+}
+
+const DAY_MS = 24 * HOUR_SECONDS * 1_000;
+const RECENT_DAYS = 30;
+const dayOf = (moment: number) => new Date(moment).toISOString().slice(0, 'yyyy-mm-dd'.length);
+
+/** Seconds with tasks of a stay, by day. */
+export function runningByDay({ phase, from, to }: PhaseStay): Record<string, number> {
+  const days: Record<string, number> = {};
+  const end = TASKS_RUN[phase] === 'yes' ? Date.parse(to) : 0;
+  for (let begin = Date.parse(from); begin < end;) {
+    const until = Math.min(end, begin - (begin % DAY_MS) + DAY_MS);
+    days[dayOf(begin)] = (until - begin) / 1_000;
+    begin = until;
+  }
+  return days;
+}
+
+const recentDays = (now: Date) =>
+  Array.from({ length: RECENT_DAYS }, (_, index) => dayOf(now.getTime() - (RECENT_DAYS - 1 - index) * DAY_MS));
+
+/** Those whose sums `recentHours` needs. */
+export const recentMonths = (now: Date): string[] => [...new Set(recentDays(now).map((day) => monthOf(new Date(day))))];
+
+export interface DayHours {
+  readonly day: string;
+  readonly running: number;
+}
+
+/** Hours with tasks on each of the last thirty days, today at the end. */
+export function recentHours(sums: readonly MonthSums[], { phase, phaseSince }: PresentPhase, now: Date): DayHours[] {
+  const parts = [
+    ...sums.map(({ days = {} }) => days),
+    runningByDay({ phase, from: phaseSince, to: now.toISOString() }),
+  ];
+  return recentDays(now).map((day) => ({
+    day,
+    running: parts.reduce((sum, part) => sum + (part[day] ?? 0), 0) / HOUR_SECONDS,
+  }));
 }

@@ -12,7 +12,7 @@ import {
   type CostLine,
   type DeploymentFacts,
 } from '../cost/estimate.ts';
-import { MONTH, type MonthHours } from '../cost/hours.ts';
+import { MONTH, type DayHours, type MonthHours } from '../cost/hours.ts';
 import { monthCost } from '../cost/month.ts';
 import type { ChosenPrices } from '../cost/prices.ts';
 import { NAP } from '../cost/usage.ts';
@@ -80,6 +80,9 @@ export const costViewSchema = z
         saved: usd.meta({ description: 'What sleeping saved, less what the naps cost.' }),
       })
       .meta({ description: 'What the month has cost, by the hours in each phase.' }),
+    days: z
+      .array(z.object({ day: z.iso.date(), running: z.number() }))
+      .meta({ description: 'Hours with tasks on each of the last 30 days (UTC), today at the end.' }),
     notes: z.array(z.string()),
   })
   .meta({ id: 'Cost' });
@@ -94,9 +97,10 @@ export interface CostInput {
   readonly deployment: DeploymentFacts;
   readonly clusters: number;
   readonly hours: MonthHours;
+  readonly days: readonly DayHours[];
 }
 
-export function costView({ cluster, spec, prices, own, deployment, clusters, hours }: CostInput): CostView {
+export function costView({ cluster, spec, prices, own, deployment, clusters, hours, days }: CostInput): CostView {
   const { table } = prices;
   const lines = clusterLines(spec, table, deployment);
   const shared = sharedLines(table, deployment);
@@ -137,6 +141,7 @@ export function costView({ cluster, spec, prices, own, deployment, clusters, hou
       neverAsleep: rounded(month.neverAsleep),
       saved: rounded(month.saved),
     },
+    days: days.map(({ day, running }) => ({ day, running: rounded(running) })),
     notes: [
       ...(prices.note === undefined ? [] : [prices.note]),
       ...omissions(table, deployment),

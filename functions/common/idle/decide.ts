@@ -92,10 +92,19 @@ function inMinutes(count: number): string {
 /** When it may fall asleep at the earliest, if nothing is asked of it until then; absent where that cannot be told. */
 export function nextPossibleSleep({ state, awakeSince }: IdleFacts, policy: IdlePolicy, now: Date): Date | undefined {
   if (policy.never || state.unseen !== undefined || state.inFlight !== undefined) return undefined;
+  return earliestSleep({ usedAt: state.lastActivity.at, awakeSince }, policy, now);
+}
+
+/** Of one that may fall asleep at all; moments as ISO 8601. */
+export function earliestSleep(
+  { usedAt, awakeSince }: { readonly usedAt: string; readonly awakeSince: string },
+  policy: IdlePolicy,
+  now: Date,
+): Date {
   const earliest = new Date(
     Math.max(
       now.getTime(),
-      Date.parse(state.lastActivity.at) + policy.window * MINUTE_MS,
+      Date.parse(usedAt) + policy.window * MINUTE_MS,
       Date.parse(awakeSince) + policy.minimumAwake * MINUTE_MS,
     ),
   );

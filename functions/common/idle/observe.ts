@@ -105,7 +105,7 @@ async function observed(kind: WorkObservation['kind'], look: () => Promise<numbe
 
 /** What a role of Milvus says of itself. */
 export async function metricsPage(address: string, port: number, timeoutMs: number): Promise<string> {
-  // Not by `fetch`, which takes several times as much of the processor. Asked again in a minute: a connection that is kept until then only takes
+  // Not by `fetch`, which loads a client of its own. Asked again in a minute: a connection that is kept until then only takes
   // room, and there are two of each cluster.
   const options = { signal: AbortSignal.timeout(timeoutMs), headers: { connection: 'close' } };
   const response = await new Promise<IncomingMessage>((resolve, reject) => {

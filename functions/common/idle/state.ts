@@ -8,6 +8,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
 import { inFlightAtProxies, type InstanceCounters, type Observation } from './observation.ts';
+import { noteUse, trafficSchema } from './traffic.ts';
 import { workReason, type Work } from './work.ts';
 
 const countsSchema = z.record(z.string(), z.object({ begun: z.number(), ended: z.number() }));
@@ -23,6 +24,8 @@ export const activityStateSchema = z.object({
   tasks: z.array(z.string()).default([]),
   /** Known as of this look, ISO 8601: it happened then or a little before. */
   lastActivity: z.object({ at: z.string(), what: z.string() }),
+  /** Goes on from one time awake to the next. */
+  traffic: trafficSchema.optional(),
   /** Counted requests that no proxy had answered at the last look. */
   inFlight: z.string().optional(),
   /** Since when activity cannot be seen, and why. */
@@ -55,17 +58,20 @@ export function noteObservation(
       instances: nextInstances({}, observation),
       tasks: [...(observation.tasks ?? [])],
       lastActivity: { at, what: 'the first look at its counters' },
+      traffic: noteUse(previous?.traffic, now),
       ...inFlightOf(observation),
       ...(problem === undefined ? {} : { unseen: { since: at, problem } }),
     };
   }
   const what = activityIn(known, observation) ?? cameAndWent(known, observation);
+  const traffic = what === undefined ? known.traffic : noteUse(known.traffic, now);
   const next: ActivityState = {
     generation,
     revision: known.revision,
     instances: nextInstances(known.instances, observation),
     tasks: [...(observation.tasks ?? known.tasks)],
     lastActivity: what === undefined ? plausible(known.lastActivity, now) : { at, what },
+    ...(traffic === undefined ? {} : { traffic }),
     ...inFlightOf(observation),
     ...(problem === undefined ? {} : { unseen: { since: known.unseen?.since ?? at, problem } }),
     ...(what !== undefined || known.workUnseen === undefined ? {} : { workUnseen: known.workUnseen }),
@@ -79,7 +85,11 @@ export function noteWork(known: ActivityState, work: Work, now: Date): ActivityS
   const at = now.toISOString();
   switch (work.state) {
     case 'running':
-      return replaced(known, { ...rest, lastActivity: { at, what: workReason(work) } });
+      return replaced(known, {
+        ...rest,
+        lastActivity: { at, what: workReason(work) },
+        traffic: noteUse(known.traffic, now),
+      });
     case 'unseen':
       return replaced(known, {
         ...rest,

@@ -7,7 +7,7 @@
  */
 import { GetCommand, UpdateCommand } from '@aws-sdk/lib-dynamodb';
 import { PHASES, type Phase } from '../cluster/phases.ts';
-import { splitByMonth, type MonthSums, type PhaseStay } from '../cost/hours.ts';
+import { runningByDay, splitByMonth, type MonthSums, type PhaseStay } from '../cost/hours.ts';
 import { isAccepted } from './conditional.ts';
 import type { RegistryTable } from './registry.ts';
 
@@ -16,6 +16,8 @@ const key = (cluster: string, month: string) => ({ pk: `hours#${cluster}`, sk: m
 /** Attributes beside each other: DynamoDB adds to what is not there yet only at the top of an item. */
 const secondsOf = (phase: Phase) => `seconds#${phase}`;
 const timesOf = (phase: Phase) => `times#${phase}`;
+/** Then the day of the month: with whole dates a month would outgrow its one write unit. */
+const DAY = 'day#';
 
 export async function addStay(
   { client, table }: RegistryTable,
@@ -24,19 +26,24 @@ export async function addStay(
 ): Promise<'added' | 'known'> {
   let added = false;
   for (const { month, from, to, seconds, last } of splitByMonth(stay)) {
+    const days = Object.entries(runningByDay({ ...stay, from, to })).map(
+      ([day, running]) => [day.slice(-2), running] as const,
+    );
+    const sums = ['#seconds :seconds', ...(last ? ['#times :one'] : []), ...days.map(([day]) => `#d${day} :d${day}`)];
     added =
       (await isAccepted(
         client.send(
           new UpdateCommand({
             TableName: table,
             Key: key(cluster, month),
-            UpdateExpression: `ADD #seconds :seconds${last ? ', #times :one' : ''} SET #through = :to, #expiresAt = :expiresAt`,
+            UpdateExpression: `ADD ${sums.join(', ')} SET #through = :to, #expiresAt = :expiresAt`,
             ConditionExpression: 'attribute_not_exists(#through) OR #through <= :from',
             ExpressionAttributeNames: {
               '#seconds': secondsOf(stay.phase),
               '#through': 'through',
               '#expiresAt': 'expiresAt',
               ...(last ? { '#times': timesOf(stay.phase) } : {}),
+              ...Object.fromEntries(days.map(([day]) => [`#d${day}`, `${DAY}${day}`])),
             },
             ExpressionAttributeValues: {
               ':seconds': seconds,
@@ -44,6 +51,7 @@ export async function addStay(
               ':to': to,
               ':expiresAt': Math.floor(Date.parse(to) / 1_000) + KEPT_SECONDS,
               ...(last ? { ':one': 1 } : {}),
+              ...Object.fromEntries(days.map(([day, running]) => [`:d${day}`, running])),
             },
           }),
         ),
@@ -67,5 +75,8 @@ export async function getMonthSums(
         return typeof value === 'number' ? [[phase, value]] : [];
       }),
     );
-  return { seconds: read(secondsOf), times: read(timesOf) };
+  const days = Object.entries(Item)
+    .filter(([name]) => name.startsWith(DAY))
+    .map(([name, running]) => [`${month}-${name.slice(DAY.length)}`, Number(running)] as const);
+  return { seconds: read(secondsOf), times: read(timesOf), days: Object.fromEntries(days) };
 }

@@ -316,9 +316,10 @@ test('a stay in a phase is added once, however often it is told, and to each of 
   expect(await addStay(registry, cluster, stay)).toBe('known');
   const waking = { phase: 'waking', from: stay.to, to: '2026-11-01T00:31:00.500Z' } as const;
   expect(await addStay(registry, cluster, waking)).toBe('added');
-  expect(await getMonthSums(registry, cluster, '2026-10')).toEqual({ seconds: { asleep: 3_600 }, times: {} });
+  expect(await getMonthSums(registry, cluster, '2026-10')).toEqual({ seconds: { asleep: 3_600 }, times: {}, days: {} });
   expect(await getMonthSums(registry, cluster, '2026-11')).toEqual({
     ...{ seconds: { asleep: 1_800.5, waking: 60 }, times: { asleep: 1, waking: 1 } },
+    days: { '2026-11-01': 60 },
   });
   expect(await getMonthSums(registry, cluster, '2026-12')).toBeUndefined();
 });

@@ -154,6 +154,11 @@ export function aCost(cluster: string, running = 200): CostView {
         ...{ month: '2026-03', until: NOW.toISOString(), elapsed: 300, running, asleep: 300 - running },
         ...{ failed: 0, unaccounted: 0, wakes: 3, sleeps: 3 },
       },
+      // Less at weekends, and no two days alike.
+      days: Array.from({ length: 30 }, (_, index) => ({
+        day: new Date(NOW.getTime() - (29 - index) * 24 * 3_600_000).toISOString().slice(0, 10),
+        running: Math.min(24, (running / 10) * (index % 7 < 2 ? 0.2 : 1 + Math.sin(index + running) / 5)),
+      })),
     }),
   );
 }

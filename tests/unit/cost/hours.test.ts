@@ -6,6 +6,9 @@ import {
   monthHours,
   monthOf,
   NO_SUMS,
+  recentHours,
+  recentMonths,
+  runningByDay,
   splitByMonth,
   type MonthSums,
 } from '../../../functions/common/cost/hours.ts';
@@ -109,4 +112,17 @@ test('whatever is kept, the hours add up to those that have passed, and none is 
       for (const value of [elapsed, running, asleep, failed, unaccounted]) expect(value).toBeGreaterThanOrEqual(0);
     }),
   );
+});
+
+test('the last thirty days reach over February, and have what runs right now', () => {
+  const now = new Date('2026-03-01T06:00:00Z');
+  const stay = { from: '2026-01-30T22:00:00Z', to: '2026-01-31T03:00:00Z' };
+  const sums = (['awake', 'asleep'] as const).map((phase) => ({ ...NO_SUMS, days: runningByDay({ phase, ...stay }) }));
+  const days = recentHours(sums, { phase: 'awake', phaseSince: '2026-02-28T23:30:00Z', createdAt: stay.from }, now);
+  expect([days.length, recentMonths(now)]).toEqual([30, ['2026-01', '2026-02', '2026-03']]);
+  expect(days.filter(({ running }) => running > 0)).toEqual([
+    { day: '2026-01-31', running: 3 },
+    { day: '2026-02-28', running: 0.5 },
+    { day: '2026-03-01', running: 6 },
+  ]);
 });

@@ -79,7 +79,7 @@ test('all that it depends on is asked for while the cluster is looked for, and i
   const shown = show(undefined, undefined, found);
   await setImmediate();
   const keys = dynamo.commandCalls(GetCommand).map(({ args }) => args[0].input.Key?.['pk'] as string);
-  expect(keys).toEqual(['fleet#size', 'hours#demo']);
+  expect(new Set(keys)).toEqual(new Set(['fleet#size', 'hours#demo']));
   refuse(new Error('There is no such cluster.'));
   await expect(shown).rejects.toThrow('There is no such cluster.');
 });
