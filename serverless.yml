@@ -113,7 +113,6 @@ params:
     etcdImage: ${env:REDKITE_ETCD_IMAGE, 'unset'}
     metastoreImage: ${env:REDKITE_METASTORE_IMAGE, ''}
     metadataDatabase: ${env:REDKITE_METADATA_DATABASE, 'none'}
-    metadataDatabaseSecret: ${env:REDKITE_METADATA_SECRET_ARN, ''}
     certificateArn: ${env:REDKITE_CERTIFICATE_ARN, ''}
     plainHttp: serve
     oidcIssuer: ${env:REDKITE_OIDC_ISSUER, ''}
@@ -214,6 +213,15 @@ functions:
     role: AcceptClusterRole
     environment: { <<: *metadata, CREATE_MACHINE_ARN: !Ref CreateClusterMachine, MILVUS_IMAGE: '${param:milvusImage}' }
     events: [{ httpApi: { method: POST, path: /clusters, authorizer: { type: aws_iam } } }]
+  cloneCluster:
+    handler: functions/clone-cluster/handler.handler
+    role: CloneClusterRole
+    environment:
+      <<: *metadata
+      CREATE_MACHINE_ARN: !Ref CreateClusterMachine
+      MILVUS_IMAGE: ${param:milvusImage}
+      BUCKET: !Ref Objects
+    events: [{ httpApi: { method: POST, path: '/clusters/{name}/actions/clone', authorizer: { type: aws_iam } } }]
   listClusters:
     handler: functions/list-clusters/handler.handler
     role: ListClustersRole
@@ -365,6 +373,12 @@ functions:
     handler: functions/plan-cluster/handler.handler
     role: PlanClusterRole
     environment: { <<: *metadata, MESSAGES_ARN: !Ref Messages, BUCKET: !Ref Objects }
+  copyOrigin:
+    handler: functions/copy-origin/handler.handler
+    role: CopyOriginRole
+    timeout: 650
+    memorySize: 1024
+    environment: { BUCKET: !Ref Objects }
   launchMembers:
     handler: functions/launch-members/handler.handler
     role: LaunchMembersRole
@@ -511,7 +525,7 @@ functions:
     handler: functions/remove-traces/handler.handler
     role: RemoveTracesRole
     timeout: 170
-    environment: { NAMESPACE_ID: !GetAtt Namespace.Id }
+    environment: { <<: [*placement, *names, *metadata] }
   eraseData:
     handler: functions/erase-data/handler.handler
     role: EraseDataRole

@@ -21,6 +21,7 @@ export const clusterSchema = z.object({
   conditions: z.array(z.object({ type: z.string(), status: z.string(), message: z.string() })).default([]),
   failure: z.object({ error: z.string(), message: z.string(), advice: z.string() }).optional(),
   turnedRound: z.object({ at: z.string(), reason: z.string() }).optional(),
+  origin: z.object({ cluster: z.string(), archive: z.string().optional() }).optional(),
   lastRestore: z
     .object({ archive: z.string(), asOf: z.string(), at: z.string(), undo: z.string().optional() })
     .optional(),

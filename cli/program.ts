@@ -11,7 +11,7 @@ import { addCompletion, addDoctor, addLocalVerbs, type ActHere } from './own-ver
 import type { TargetChoice } from './target/target.ts';
 import { parseTaskCount, TASK_COUNT_HINT, type TaskCount } from './text/written.ts';
 import type { ArchiveOption, RestoreOptions } from './verbs/archive.ts';
-import type { CreateOptions, ListOptions, WaitOptions } from './verbs/cluster.ts';
+import type { CloneOptions, CreateOptions, ListOptions, WaitOptions } from './verbs/cluster.ts';
 import type { CostOptions } from './verbs/cost.ts';
 import type { DeleteOptions } from './verbs/delete.ts';
 import type { IdleOptions } from './verbs/idle.ts';
@@ -47,6 +47,10 @@ const several = (value: string, before: readonly string[] | undefined) => [...(b
 
 const noWait = () => new Option('--no-wait', 'say what was started, and do not wait for its end');
 const planned = () => new Option('--dry-run', 'only tell what would change, which roles start anew, and what it costs');
+const ownHost = () =>
+  new Option('--host <name>', 'a host name of its own, beside <cluster>.*; may be given again').argParser(several);
+const itsCluster = () =>
+  new Option('--cluster <cluster>', 'needed where its name does not begin with that of its cluster');
 const anArchive = () => new Option('--archive <archive>', 'the newest by default');
 
 const HELP_WIDTH = 80;
@@ -108,7 +112,7 @@ const ENDING = [
   ...Object.values(EXITS).map(({ code, when }) => `  ${code}  ${when}`),
 ].join('\n');
 
-function addClusterVerbs(cluster: Command, act: Act): void {
+function addCreateVerbs(cluster: Command, act: Act): void {
   const verbs = () => import('./verbs/cluster.ts');
   cluster
     .command('create')
@@ -121,12 +125,29 @@ function addClusterVerbs(cluster: Command, act: Act): void {
       'of its etcd quorum: 1 (for trying out), 3 or 5; with aurora its replicas, 1 to 5',
       whole,
     )
-    .option('--host <name>', 'a host name of its own, beside <cluster>.*; may be given again', several)
+    .addOption(ownHost())
     .option('--spec <file>', 'everything else: the body of POST /clusters as JSON (`-`: from stdin)')
     .addOption(noWait())
     .action((name: string, options: CreateOptions) =>
       act(async (context) => (await verbs()).createCluster(context, name, options)),
     );
+  cluster
+    .command('clone')
+    .description('Create a cluster with a copy of the data of another one, which may be awake, asleep or deleted')
+    .argument('<cluster>')
+    .argument('<name>', 'of the new one')
+    .option('--archive <archive>', 'as it was then; as it is now by default')
+    .option('--metadata <store>', 'etcd or aurora; where the other one has it by default')
+    .addOption(ownHost())
+    .addOption(noWait())
+    .action((origin: string, name: string, options: CloneOptions) =>
+      act(async (context) => (await verbs()).cloneCluster(context, origin, name, options)),
+    );
+}
+
+function addClusterVerbs(cluster: Command, act: Act): void {
+  const verbs = () => import('./verbs/cluster.ts');
+  addCreateVerbs(cluster, act);
   cluster
     .command('list')
     .description('List all clusters with their phases')
@@ -289,10 +310,18 @@ function addOperationVerbs(operation: Command, act: Act): void {
     .command('show')
     .description('Show the steps of an operation and what came of it, also of one that was started with --no-wait')
     .argument('<execution>', 'its name, as `operation list` has it')
-    .option('--cluster <cluster>', 'needed where its name does not begin with that of its cluster')
+    .addOption(itsCluster())
     .option('--watch', 'wait for its end, and say which step is under way')
     .action((name: string, options: ShowOptions) =>
       act(async (context) => (await verbs()).showOperation(context, name, options)),
+    );
+  operation
+    .command('watch')
+    .description('Follow an operation step by step, until it has ended')
+    .argument('<execution>', 'its name, as `operation list` has it')
+    .addOption(itsCluster())
+    .action((name: string, options: ShowOptions) =>
+      act(async (context) => (await verbs()).showOperation(context, name, { ...options, watch: true })),
     );
 }
 

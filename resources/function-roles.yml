@@ -27,6 +27,37 @@ Resources:
               - Effect: Allow
                 Action: states:StartExecution
                 Resource: !Ref CreateClusterMachine
+  CloneClusterRole:
+    Type: AWS::IAM::Role
+    Properties:
+      AssumeRolePolicyDocument: *functions
+      Policies:
+        - PolicyName: function
+          PolicyDocument:
+            Version: '2012-10-17'
+            Statement:
+              - Effect: Allow
+                Action: [logs:CreateLogStream, logs:PutLogEvents]
+                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-cloneCluster:*'
+              - Effect: Allow
+                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
+                Resource: '*'
+              - Effect: Allow
+                Action: [dynamodb:GetItem, dynamodb:PutItem, dynamodb:Query]
+                Resource: !GetAtt Registry.Arn
+              - Effect: Allow
+                Action: dynamodb:Query
+                Resource: !Sub '${Registry.Arn}/index/clusters'
+              - Effect: Allow
+                Action: states:StartExecution
+                Resource: !Ref CreateClusterMachine
+              - Effect: Allow
+                Action: s3:GetObject
+                Resource: !Sub '${Objects.Arn}/metadata/*'
+              - Effect: Allow
+                Action: s3:ListBucket
+                Resource: !GetAtt Objects.Arn
+                Condition: { StringLikeIfExists: { s3:prefix: metadata/* } }
   ListClustersRole:
     Type: AWS::IAM::Role
     Properties:
@@ -581,6 +612,31 @@ Resources:
               - Effect: Allow
                 Action: s3:ListBucket
                 Resource: !GetAtt Objects.Arn
+  CopyOriginRole:
+    Type: AWS::IAM::Role
+    Properties:
+      AssumeRolePolicyDocument: *functions
+      Policies:
+        - PolicyName: function
+          PolicyDocument:
+            Version: '2012-10-17'
+            Statement:
+              - Effect: Allow
+                Action: [logs:CreateLogStream, logs:PutLogEvents]
+                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-copyOrigin:*'
+              - Effect: Allow
+                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
+                Resource: '*'
+              - Effect: Allow
+                Action: [dynamodb:GetItem, dynamodb:UpdateItem]
+                Resource: !GetAtt Registry.Arn
+              - Effect: Allow
+                Action: [s3:GetObject, s3:PutObject]
+                Resource: [!Sub '${Objects.Arn}/metadata/*', !Sub '${Objects.Arn}/clusters/*']
+              - Effect: Allow
+                Action: s3:ListBucket
+                Resource: !GetAtt Objects.Arn
+                Condition: { StringLikeIfExists: { s3:prefix: [metadata/*, clusters/*] } }
   LaunchMembersRole:
     Type: AWS::IAM::Role
     Properties:
@@ -1196,6 +1252,23 @@ Resources:
               - Effect: Allow
                 Action: [route53:GetHealthCheck, route53:UpdateHealthCheck, route53:DeleteHealthCheck]
                 Resource: !Sub 'arn:${AWS::Partition}:route53:::healthcheck/*'
+              # For the task that drops its database.
+              - Effect: Allow
+                Action: ecs:RegisterTaskDefinition
+                Resource: !Sub 'arn:${AWS::Partition}:ecs:${AWS::Region}:${AWS::AccountId}:task-definition/redkite-${sls:stage}-*'
+              - Effect: Allow
+                Action: ecs:TagResource
+                Resource: !Sub 'arn:${AWS::Partition}:ecs:${AWS::Region}:${AWS::AccountId}:task-definition/redkite-${sls:stage}-*'
+              - Effect: Allow
+                Action: ecs:RunTask
+                Resource: !Sub 'arn:${AWS::Partition}:ecs:${AWS::Region}:${AWS::AccountId}:task-definition/redkite-${sls:stage}-*'
+                Condition: { ArnEquals: { ecs:cluster: !GetAtt EcsCluster.Arn } }
+              - Effect: Allow
+                Action: ecs:TagResource
+                Resource: !Sub 'arn:${AWS::Partition}:ecs:${AWS::Region}:${AWS::AccountId}:task/redkite-${sls:stage}/*'
+              - Effect: Allow
+                Action: iam:PassRole
+                Resource: [!GetAtt TaskExecutionRole.Arn, !GetAtt MetastoreTaskRole.Arn]
   EraseDataRole:
     Type: AWS::IAM::Role
     Properties:

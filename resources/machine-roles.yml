@@ -16,6 +16,7 @@ Resources:
                 Action: lambda:InvokeFunction
                 Resource:
                   - !GetAtt PlanClusterLambdaFunction.Arn
+                  - !GetAtt CopyOriginLambdaFunction.Arn
                   - !GetAtt CheckMessagingLambdaFunction.Arn
                   - !GetAtt ArchiveMetadataLambdaFunction.Arn
                   - !GetAtt WarmFunctionsLambdaFunction.Arn

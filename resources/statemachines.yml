@@ -17,6 +17,7 @@ Resources:
       DefinitionString: ${file(resources/definition.cjs):create-cluster}
       DefinitionSubstitutions:
         PlanClusterFunction: !GetAtt PlanClusterLambdaFunction.Arn
+        CopyOriginFunction: !GetAtt CopyOriginLambdaFunction.Arn
         CheckMessagingFunction: !GetAtt CheckMessagingLambdaFunction.Arn
         ArchiveMetadataFunction: !GetAtt ArchiveMetadataLambdaFunction.Arn
         FinishOperationFunction: !GetAtt FinishOperationLambdaFunction.Arn

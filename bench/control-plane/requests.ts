@@ -123,6 +123,10 @@ export const REQUESTS: readonly Asked[] = [
     name: 'restore, begun',
     request: (nth) => post(`${ofCluster(nth)}/actions/restore`, { time: new Date().toISOString() }, ...STARTED),
   },
+  {
+    name: 'clone, to a name that is taken',
+    request: (nth) => post(`${ofCluster(nth)}/actions/clone`, { name: clusterName(nth + 1) }, 409),
+  },
   { name: 'delete, begun', request: (nth) => post(`${ofCluster(nth)}/actions/delete`, {}, 202) },
   { name: 'undelete, of one that is there', request: (nth) => post(`${ofCluster(nth)}/actions/undelete`, {}, 200) },
 ];

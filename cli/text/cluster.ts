@@ -17,7 +17,7 @@ export function clusterTable(clusters: readonly Cluster[], now: number, moment =
 
 export function clusterFacts(cluster: Cluster, now: number): string {
   const { name, phase, phaseSince, operation, failure, turnedRound, reverted, lastRestore } = cluster;
-  const { idle, hosts, spec, members = [], conditions, pause } = cluster;
+  const { idle, hosts, spec, members = [], conditions, pause, origin } = cluster;
   return facts([
     ['cluster', name],
     ['phase', `${phase}, since ${phaseSince} (${since(phaseSince, now)})`],
@@ -29,6 +29,7 @@ export function clusterFacts(cluster: Cluster, now: number): string {
     ['may sleep', idle?.nextPossibleSleep],
     ['last sleep', turnedRound && `turned round ${since(turnedRound.at, now)}: ${turnedRound.reason}`],
     ['last change', reverted && `${reverted.verb} was taken back ${since(reverted.at, now)}: ${reverted.message}`],
+    ['clone of', origin && `${origin.cluster}${origin.archive === undefined ? '' : `, archive ${origin.archive}`}`],
     ['restored', lastRestore && `to ${lastRestore.asOf}, ${since(lastRestore.at, now)}`],
     ['milvus', spec.release],
     ['metadata', spec.metadata && metadataText(spec.metadata)],

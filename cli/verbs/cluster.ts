@@ -1,4 +1,4 @@
-/** redkite cluster create, list, show, sleep, wake. */
+/** redkite cluster create, clone, list, show, sleep, wake. */
 import { readFileSync } from 'node:fs';
 import { clusterSchema, clustersSchema, type Cluster } from '../answers.ts';
 import type { Answer } from '../api.ts';
@@ -34,6 +34,21 @@ export async function createCluster(context: Context, name: string, options: Cre
   };
   const begun = await context.api.ask({ method: 'POST', path: '/clusters', body }, clusterSchema);
   return awaited(context, begun, 'awake', options);
+}
+
+export interface CloneOptions extends Pick<CreateOptions, 'wait' | 'metadata' | 'host'> {
+  readonly archive?: string;
+}
+
+export async function cloneCluster(
+  context: Context,
+  origin: string,
+  name: string,
+  options: CloneOptions,
+): Promise<Outcome> {
+  const body = { name, archive: options.archive, hosts: options.host, ...metadataOf(options) };
+  const call = { method: 'POST', path: `${clusterPath(origin)}/actions/clone`, body } as const;
+  return awaited(context, await context.api.ask(call, clusterSchema), 'awake', options);
 }
 
 export function metadataOf({ metadata: store, members }: MetadataOptions): object {

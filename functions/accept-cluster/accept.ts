@@ -5,7 +5,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { SFNClient } from '@aws-sdk/client-sfn';
-import type { ClusterRecord } from '../common/cluster/record.ts';
+import type { ClusterRecord, OriginRecord } from '../common/cluster/record.ts';
 import type { ClusterSpec } from '../common/cluster/spec.ts';
 import { executionName } from '../common/cluster/names.ts';
 import { Problem } from '../common/http/problem.ts';
@@ -23,17 +23,18 @@ export interface AcceptDeps {
 
 export interface AcceptInput {
   readonly spec: ClusterSpec;
+  readonly origin?: OriginRecord;
   readonly idempotencyKey: string | undefined;
   readonly now: Date;
 }
 
 export async function acceptCluster(
   deps: AcceptDeps,
-  { spec, idempotencyKey, now }: AcceptInput,
+  { spec, origin, idempotencyKey, now }: AcceptInput,
 ): Promise<ClusterRecord> {
   const existing = await getCluster(deps.registry, spec.name);
   const tombstone = existing === undefined ? await getTombstone(deps.registry, spec.name) : undefined;
-  const decision = decideCreate(existing, spec, { now, idempotencyKey, tombstone });
+  const decision = decideCreate(existing, spec, { now, idempotencyKey, tombstone, origin });
   switch (decision.action) {
     case 'create': {
       await claimHosts(deps.registry, spec, now);

@@ -1,7 +1,7 @@
 /** Whether POST /clusters may begin to create a cluster, given what the registry has under that name. Pure. */
 import { unknownConditions } from '../common/cluster/conditions.ts';
 import { executionName } from '../common/cluster/names.ts';
-import type { ClusterRecord } from '../common/cluster/record.ts';
+import type { ClusterRecord, OriginRecord } from '../common/cluster/record.ts';
 import type { ClusterSpec } from '../common/cluster/spec.ts';
 import { keepsNothing } from '../common/deletion/choices.ts';
 import { requestKey } from '../common/http/execution.ts';
@@ -16,27 +16,30 @@ export type CreateDecision =
   /** To the Milvus of a new cluster its files would be unknown ones, which it removes within hours. */
   | { readonly action: 'keep-retained'; readonly tombstone: Tombstone };
 
+interface Request {
+  readonly now: Date;
+  readonly idempotencyKey: string | undefined;
+  readonly origin?: OriginRecord | undefined;
+}
+
 export function decideCreate(
   existing: ClusterRecord | undefined,
   spec: ClusterSpec,
-  {
-    now,
-    idempotencyKey: given,
-    tombstone,
-  }: { now: Date; idempotencyKey: string | undefined; tombstone?: Tombstone | undefined },
+  { now, idempotencyKey: given, origin, tombstone }: Request & { readonly tombstone?: Tombstone | undefined },
 ): CreateDecision {
   // With another body it is another request. The spec of the cluster is no help: its owner may have changed it since.
-  const idempotencyKey = given === undefined ? undefined : requestKey({ create: spec }, now, given);
+  const idempotencyKey =
+    given === undefined ? undefined : requestKey({ create: spec, of: origin?.cluster }, now, given);
   if (existing === undefined) {
     if (tombstone !== undefined && holdsName(tombstone)) return { action: 'keep-retained', tombstone };
     const generation = (tombstone?.record.generation ?? 0) + 1;
-    const record = newRecord(spec, generation, { now, idempotencyKey, before: tombstone?.record });
+    const record = newRecord(spec, generation, { now, idempotencyKey, origin, before: tombstone?.record });
     return { action: 'create', record };
   }
   if (existing.phase === 'failed' && existing.hasServed !== true) {
     return {
       action: 'create',
-      record: newRecord(spec, existing.generation + 1, { now, idempotencyKey, before: existing }),
+      record: newRecord(spec, existing.generation + 1, { now, idempotencyKey, origin, before: existing }),
       replaces: existing,
     };
   }
@@ -61,7 +64,7 @@ const holdsName = ({ record, data }: Tombstone) => record.hasServed === true && 
 function newRecord(
   spec: ClusterSpec,
   generation: number,
-  { now, idempotencyKey, before }: { now: Date; idempotencyKey: string | undefined; before: ClusterRecord | undefined },
+  { now, idempotencyKey, origin, before }: Request & { readonly before: ClusterRecord | undefined },
 ): ClusterRecord {
   const at = now.toISOString();
   // Its replicas drop what a cluster of this name has left in Aurora, as those of a wake do.
@@ -73,6 +76,7 @@ function newRecord(
     owner: executionName(spec.name, 'create', generation),
     ...(idempotencyKey === undefined ? {} : { idempotencyKey }),
     spec,
+    ...(origin === undefined ? {} : { origin }),
     conditions: unknownConditions(at),
     metadataOpen: false,
     ...(database === undefined ? {} : { database }),

@@ -6,7 +6,7 @@ import { DescribeClusterV2Command, GetBootstrapBrokersCommand, type KafkaClient 
 import { HeadBucketCommand, type S3Client } from '@aws-sdk/client-s3';
 import { requiredMetastore, type Metastore } from '../common/aws/metastore.ts';
 import { memberCount } from '../common/cluster/member-tasks.ts';
-import type { Ownership } from '../common/cluster/record.ts';
+import type { OriginRecord, Ownership } from '../common/cluster/record.ts';
 import { BUILDING } from '../common/cluster/phases.ts';
 import { memberGroups, serviceGroup } from '../common/cluster/names.ts';
 import { RedkiteError, isAwsUnavailable } from '../common/lambda/errors.ts';
@@ -24,6 +24,7 @@ export interface PlanDeps {
 }
 
 export interface CreatePlan extends Ownership {
+  readonly origin?: OriginRecord;
   /** host:port of each broker's SASL/SCRAM listener. */
   readonly brokers: readonly string[];
   readonly members: readonly { readonly group: string; readonly count: number }[];
@@ -37,6 +38,7 @@ export async function planCluster(deps: PlanDeps, operation: Ownership): Promise
   return {
     cluster: operation.cluster,
     generation: operation.generation,
+    ...(record.origin === undefined ? {} : { origin: record.origin }),
     brokers,
     members: memberGroups(record.name, memberCount(record.spec.metadata)).map((group) => ({ group, count: 1 })),
     roles: planRoles(record.spec).map(({ role, replicas }) => ({

@@ -1,14 +1,10 @@
 /** The body of POST /clusters/{name}/actions/restore. */
 import * as z from 'zod';
-import { isArchiveName } from '../common/archive/manifest.ts';
+import { archiveNameSchema } from '../common/recovery/choice.ts';
 
 export const restoreRequestSchema = z
   .strictObject({
-    archive: z
-      .string()
-      .refine(isArchiveName, 'is not the name of an archive; GET /clusters/{name}/archives lists them')
-      .optional()
-      .meta({ description: 'The archive to go back to. Either this or `time`.' }),
+    archive: archiveNameSchema.optional().meta({ description: 'The archive to go back to. Either this or `time`.' }),
     time: z.iso
       .datetime('must be a moment in UTC as ISO 8601, like 2026-01-31T12:00:00Z')
       .optional()

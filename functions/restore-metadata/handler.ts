@@ -17,7 +17,12 @@ const stores = archiveStores();
 const inputSchema = z.object({
   cluster: clusterNameSchema,
   groups: z.array(z.object({ addresses: z.array(z.string()) })).min(1),
-  restore: z.object({ archive: z.string(), revision: z.int().positive(), skipTo: z.iso.datetime().optional() }),
+  restore: z.object({
+    origin: clusterNameSchema.optional(),
+    archive: z.string(),
+    revision: z.int().positive(),
+    skipTo: z.iso.datetime().optional(),
+  }),
 });
 
 export const handler = stepHandler(inputSchema, async ({ cluster, groups, restore }) => {
@@ -29,7 +34,7 @@ export const handler = stepHandler(inputSchema, async ({ cluster, groups, restor
     failed: `The new quorum of ${cluster} did not answer`,
   };
   return withEtcd(work, async (etcd) => {
-    const deps = { store: stores(cluster), etcd, clock: systemClock };
+    const deps = { store: stores(cluster), originStore: stores(restore.origin ?? cluster), etcd, clock: systemClock };
     const result = await restoreMetadata(deps, { cluster, ...restore }, BUDGET_MS);
     logger.info('metadata restored', { event: LOG_EVENTS.metadataRestored, cluster, ...restore, result });
     return result;

@@ -9,6 +9,7 @@ import { archiveSource, replaySource } from '../common/archive/sources.ts';
 import type { ObjectStore } from '../common/archive/store/store.ts';
 import { writeArchive } from '../common/archive/write.ts';
 import { skipMessages } from '../common/catalog/positions.ts';
+import { renamed } from '../common/catalog/rename.ts';
 import { isEtcdError, type EtcdClient } from '../common/etcd/client.ts';
 import { messageOf } from '../common/lambda/errors.ts';
 import { LOG_EVENTS } from '../common/lambda/events.ts';
@@ -17,6 +18,8 @@ import type { Clock } from '../common/lambda/polling.ts';
 
 export interface RestoreRequest {
   readonly cluster: string;
+  /** Of a clone: the cluster whose archive it is. */
+  readonly origin?: string | undefined;
   readonly archive: string;
   /** Up to there by the change log; the archive alone when it is the archive's own. */
   readonly revision: number;
@@ -26,21 +29,26 @@ export interface RestoreRequest {
 
 export interface RestoreDeps {
   readonly store: ObjectStore;
+  /** Has the archive, where that is another cluster's. */
+  readonly originStore?: ObjectStore;
   readonly etcd: EtcdClient;
   readonly clock: Clock;
 }
 
 export async function restoreMetadata(
-  { store, etcd, clock }: RestoreDeps,
-  { cluster, archive, revision, skipTo }: RestoreRequest,
+  { store, originStore = store, etcd, clock }: RestoreDeps,
+  { cluster, origin = cluster, archive, revision, skipTo }: RestoreRequest,
   budgetMs: number,
 ): Promise<RestoreResult> {
-  const manifest = await loadManifest(store, archive, { cluster, now: new Date(clock.now()) });
-  const source =
-    revision === manifest.revision ? archiveSource(store, manifest) : await replaySource(store, manifest, { revision });
+  const manifest = await loadManifest(originStore, archive, { cluster: origin, now: new Date(clock.now()) });
+  const state =
+    revision === manifest.revision
+      ? archiveSource(originStore, manifest)
+      : await replaySource(originStore, manifest, { revision });
+  const source = origin === cluster ? state : renamed(state, { from: origin, to: cluster });
   const wanted = skipTo === undefined ? source : skipMessages(source, cluster, new Date(skipTo));
   const result = await fill(etcd, wanted, { clock, deadline: clock.now() + budgetMs });
-  if (result.done && skipTo !== undefined) await archiveChosen({ store, etcd, clock }, manifest);
+  if (result.done && skipTo !== undefined) await archiveChosen({ store, etcd, clock }, { ...manifest, cluster });
   return result;
 }
 

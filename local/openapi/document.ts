@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { createDocument } from 'zod-openapi';
 import { ACTIONS } from '../../functions/act-on-cluster/decide.ts';
 import { pauseRequestSchema } from '../../functions/act-on-cluster/pause.ts';
+import { cloneRequestSchema } from '../../functions/clone-cluster/plan.ts';
 import { clusterNameSchema, clusterSpecSchema } from '../../functions/common/cluster/spec.ts';
 import { archiveListSchema, archiveViewSchema } from '../../functions/common/http/archive-view.ts';
 import { executionViewSchema } from '../../functions/common/http/execution.ts';
@@ -25,6 +26,16 @@ const idempotency = z.object({
       'A request sent again with the same key gets the answer of the first one; without it, within a minute.',
   }),
 });
+
+const NOT_CREATED = [
+  'malformed_body',
+  'invalid_request',
+  'cluster_exists',
+  'data_retained',
+  'host_taken',
+  'conflict',
+  'body_too_large',
+] as const;
 
 /** An execution that was started and followed for as long as a request may take. */
 const followed = {
@@ -67,15 +78,7 @@ export function openapiDocument() {
           requestBody: { required: true, content: json(clusterSpecSchema) },
           responses: {
             '202': { description: 'The cluster is being created; follow its phase.', content: json(clusterViewSchema) },
-            ...problems(
-              'malformed_body',
-              'invalid_request',
-              'cluster_exists',
-              'data_retained',
-              'host_taken',
-              'conflict',
-              'body_too_large',
-            ),
+            ...problems(...NOT_CREATED),
           },
         },
         get: {
@@ -160,10 +163,13 @@ export function openapiDocument() {
         get: {
           operationId: 'showCluster',
           summary: 'Show a cluster with its phase and conditions',
-          requestParams: { path: z.object({ name: clusterNameSchema }) },
+          requestParams: {
+            path: namePath,
+            query: z.object({ traffic: z.boolean().default(false).meta({ description: 'With `traffic`.' }) }),
+          },
           responses: {
             '200': { description: 'The cluster.', content: json(clusterViewSchema) },
-            ...problems('cluster_not_found'),
+            ...problems('cluster_not_found', 'invalid_request'),
           },
         },
       },
@@ -280,6 +286,31 @@ export function openapiDocument() {
         },
       },
       ...CHANGES,
+      '/clusters/{name}/actions/clone': {
+        post: {
+          operationId: 'cloneCluster',
+          summary: 'Create a cluster with a copy of what this one has, or had at one of its archives',
+          description:
+            'This one goes on serving, or sleeping, and may be deleted as long as its data is retained. The new one has its sizes and settings, and ' +
+            'shares nothing with it afterwards.',
+          requestParams: { path: namePath, header: idempotency },
+          requestBody: { required: true, content: json(cloneRequestSchema) },
+          responses: {
+            '202': {
+              description: 'The new cluster is being created; follow its phase.',
+              content: json(clusterViewSchema),
+            },
+            ...problems(
+              ...NOT_CREATED,
+              'cluster_not_found',
+              'archive_not_found',
+              'archive_unusable',
+              'wrong_phase',
+              'not_retained',
+            ),
+          },
+        },
+      },
       '/clusters/{name}/actions/undelete': {
         post: {
           operationId: 'undeleteCluster',

@@ -33,6 +33,7 @@ const OTHERWISE: Readonly<Record<string, readonly string[]>> = {
   's3:DeleteObjects': ['s3:DeleteObject'],
   // Without ListBucket S3 answers 403 for an object that is not there, not NoSuchKey, which the code goes by (S3 API, GetObject).
   's3:GetObject': ['s3:GetObject', 's3:ListBucket'],
+  's3:CopyObject': ['s3:GetObject', 's3:ListBucket', 's3:PutObject'],
   's3:HeadObject': ['s3:GetObject', 's3:ListBucket'],
 };
 

@@ -7,7 +7,7 @@ export type Reply =
 export type Behaviour = (event: Record<string, unknown>, nth: number) => Reply | Promise<Reply>;
 
 const GROUPS = [{ group: 'service:demo_proxy', addresses: ['10.0.0.1'] }];
-const PLAN = {
+export const PLAN = {
   cluster: 'demo',
   generation: 1,
   brokers: ['b-1:9096'],
@@ -134,6 +134,7 @@ export const DEFAULTS: Readonly<Record<string, Behaviour>> = {
   StopCompute: () => ({ result: { outcome: 'reached', wants: [] } }),
   StopMembers: () => ({ result: { wants: [] } }),
   BeginDelete: () => begunDelete('take-down'),
+  CopyOrigin: () => ({ result: { done: true, restore: { origin: 'first', archive: 'a', revision: 7 } } }),
   RemoveTraces: () => ({ result: { names: 4, definitions: 10 } }),
   EraseData: () => ({ result: { done: true, removed: 3 } }),
   FinishDelete: () => ({ result: { cluster: 'demo', data: RETAINED, reason: 'an import runs' } }),

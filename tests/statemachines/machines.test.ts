@@ -1,6 +1,6 @@
 /** Every state machine: its happy path, each of its catches, each of its timeouts. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { diesOnce, INPUTS, OPERATION, verified, type Behaviour } from './behaviours.ts';
+import { diesOnce, INPUTS, OPERATION, PLAN, verified, type Behaviour } from './behaviours.ts';
 import { withDeadline, withTimeout } from './definitions.ts';
 import { MACHINES, Rig } from './rig.ts';
 
@@ -293,5 +293,29 @@ describe('timeouts', () => {
       name === machine ? definition.replace(/"TimeoutSeconds": \d+/, '"TimeoutSeconds": 1') : definition,
     );
     expect(ended.status).toBe('TIMED_OUT');
+  });
+});
+
+describe('the create of a clone', () => {
+  const clone = (origin: object, more: Readonly<Record<string, Behaviour>> = {}) =>
+    rig.run('create-cluster', OPERATION, { PlanCluster: () => ({ result: { ...PLAN, origin } }), ...more });
+  const chosen = { cluster: 'first', archive: 'a' };
+
+  test.each([
+    [{ cluster: 'first' }, ['ArchiveMetadata', 'CopyOrigin']],
+    [chosen, ['CopyOrigin']],
+  ])('of %j starts nothing before %j, and fills its quorum', async (origin, first) => {
+    expect(await clone(origin)).toMatchObject({ status: 'SUCCEEDED' });
+    expect(rig.callNames().slice(1, 1 + first.length)).toEqual(first);
+    expect(rig.callNames()).toContain('RestoreMetadata');
+  });
+
+  test.each<[string, Behaviour]>([
+    ['CloneRefused', fail('CloneRefused')],
+    ['CopyUnfinished', () => ({ result: { done: false } })],
+  ])('%s is recorded, and nothing was started', async (error, CopyOrigin) => {
+    expect(await clone(chosen, { CopyOrigin })).toMatchObject({ status: 'FAILED', error });
+    expect(rig.callNames()).not.toContain('LaunchServices');
+    expect(rig.callNames().at(-1)).toBe('FinishOperation');
   });
 });

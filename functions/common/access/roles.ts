@@ -24,6 +24,7 @@ export const NEEDED = {
   sleep: 'operator',
   verify: 'operator',
   wake: 'operator',
+  clone: 'owner',
   configure: 'owner',
   create: 'owner',
   delete: 'owner',

@@ -13,6 +13,16 @@ export const logsPrefix = (cluster: string, kind: LogKind) => `${meta(cluster)}d
 export const indexesPrefix = (cluster: string) => `${meta(cluster)}segment-index/`;
 /** Then the name of a virtual channel. */
 export const positionsPrefix = (cluster: string) => `${meta(cluster)}datacoord-meta/channel-cp/`;
+/** Then `<data node>/<virtual channel>`. */
+export const watchesPrefix = (cluster: string) => `${meta(cluster)}channelwatch/`;
+/** Of the default database of old and of all others; as they are, and as they were at each change. */
+export const collectionPrefixes = (cluster: string) =>
+  ['', 'snapshots/'].flatMap((age) =>
+    ['collection', 'database/collection-info'].map((kind) => `${meta(cluster)}${age}root-coord/${kind}/`),
+  );
+export const importsPrefix = (cluster: string) => `${cluster}/kv/importtask/`;
+/** Then a number: a topic of Kafka. Virtual channels go on with their collection and shard. */
+export const channelPrefix = (cluster: string) => `${cluster}-rootcoord-dml_`;
 
 const LOG_FOLDERS: Readonly<Record<LogKind, string>> = {
   binlog: 'insert_log/',
@@ -20,7 +30,10 @@ const LOG_FOLDERS: Readonly<Record<LogKind, string>> = {
   statslog: 'stats_log/',
 };
 export const logFolder = (kind: LogKind) => LOG_FOLDERS[kind];
-export const buildFolder = (buildId: string) => `index_files/${buildId}/`;
+const INDEX_FOLDER = 'index_files/';
+export const buildFolder = (buildId: string) => `${INDEX_FOLDER}${buildId}/`;
+/** All that a catalog can name; beside them lie files that people have put there to be imported. */
+export const CATALOG_FOLDERS = [...Object.values(LOG_FOLDERS), INDEX_FOLDER];
 
 export interface Place {
   readonly collection: string;

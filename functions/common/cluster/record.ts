@@ -66,6 +66,13 @@ export interface RestorationRecord {
   readonly notes: readonly string[];
 }
 
+/** What a clone was made from (decision 26). */
+export interface OriginRecord {
+  readonly cluster: string;
+  /** Absent until one has been taken of a cluster that is awake. */
+  readonly archive?: string;
+}
+
 /** A request came while the cluster was falling asleep (functions/common/registry/record/wake-wanted.ts). */
 export interface WakeWanted {
   /** ISO 8601. */
@@ -178,6 +185,7 @@ export interface ClusterRecord {
   readonly database?: DatabaseRecord;
   readonly entry?: EntryRecord;
   readonly failure?: FailureRecord;
+  readonly origin?: OriginRecord;
   readonly restoration?: RestorationRecord;
   /** Whoever is putting it to sleep turns round where it still can, or wakes it right after. */
   readonly wakeWanted?: WakeWanted;

@@ -7,6 +7,7 @@ import { describePause, pauseOf, type PauseRecord } from '../cluster/pause.ts';
 import { isServingPhase, PHASES } from '../cluster/phases.ts';
 import { NAP_POINTS, type ClusterRecord, type RestorationRecord } from '../cluster/record.ts';
 import { clusterSpecSchema } from '../cluster/spec.ts';
+import { trafficViewSchema } from '../idle/traffic.ts';
 import { idleViewSchema, type IdleView } from '../idle/view.ts';
 import { REVERSIBLE_VERBS } from '../reshape/shape.ts';
 
@@ -38,6 +39,10 @@ export const clusterViewSchema = z
       .object({ operation: z.string(), at: z.iso.datetime() })
       .optional()
       .meta({ description: 'Somebody wants it gone, and since when; it may have to fall asleep first.' }),
+    origin: z
+      .object({ cluster: z.string(), archive: z.string().optional() })
+      .optional()
+      .meta({ description: 'Of a clone: what it was made from.' }),
     lastRestore: z
       .object({
         archive: z.string(),
@@ -72,6 +77,9 @@ export const clusterViewSchema = z
     idle: idleViewSchema
       .optional()
       .meta({ description: 'Why it is awake, and until when. Of one cluster that is awake, not in the list.' }),
+    traffic: trafficViewSchema
+      .optional()
+      .meta({ description: 'When it was used in the last week, or since it is known; where it is asked for.' }),
     createdAt: z.iso.datetime(),
   })
   .meta({ id: 'Cluster' });
@@ -105,6 +113,7 @@ export function clusterView(record: ClusterRecord, now: Date, idle?: IdleView): 
       : { failure: { error: failure.error, message: failure.message, advice: failure.advice, at: failure.at } }),
     ...(pause === undefined ? {} : { pause }),
     ...(deletion === undefined ? {} : { deletion: { operation: deletion.execution, at: deletion.at } }),
+    ...(record.origin === undefined ? {} : { origin: record.origin }),
     ...(restoration === undefined ? {} : { lastRestore: restorationView(restoration) }),
     ...(record.turnedRound === undefined ? {} : { turnedRound: record.turnedRound }),
     ...(record.reverted === undefined ? {} : { reverted: record.reverted }),

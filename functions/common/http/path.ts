@@ -1,6 +1,6 @@
 /** What the path of a request names. */
 import type { APIGatewayProxyEventV2 } from 'aws-lambda';
-import { isArchiveName } from '../archive/manifest.ts';
+import { ArchiveError, isArchiveName } from '../archive/manifest.ts';
 import { CLUSTER_NAME_PATTERN } from '../cluster/names.ts';
 import type { ClusterRecord } from '../cluster/record.ts';
 import { getCluster, type RegistryTable } from '../registry/registry.ts';
@@ -27,6 +27,14 @@ export function archiveNotFound(cluster: string, name: string, field = 'archive'
   return new Problem('archive_not_found', `Cluster ${cluster} has no archive ${name}.`, [
     { field, message: 'is not the name of an archive of this cluster' },
   ]);
+}
+
+/** Why an archive could not be read, as the API says it; any other error as it is. */
+export function archiveProblem(error: unknown, cluster: string, name: string): unknown {
+  if (!(error instanceof ArchiveError)) return error;
+  return error.problem === 'missing'
+    ? archiveNotFound(cluster, name)
+    : new Problem('archive_unusable', error.message, [], { cause: error });
 }
 
 /** The name in `{archive}`, in the form of one. */

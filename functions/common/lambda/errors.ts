@@ -145,6 +145,12 @@ export const ERRORS = {
     advice:
       'Nothing was changed. Choose a newer state, or start again with "allowMissing": true to restore what is still there.',
   },
+  CloneRefused: {
+    advice: 'The cluster that was to be cloned is as it was. Clone it again, from a newer archive or as it is now.',
+  },
+  CopyUnfinished: {
+    advice: 'There is more than could be copied in time. Clone it again under the same name; what was copied stays.',
+  },
   RestoreUnfinished: {
     condition: 'MetadataReady',
     advice: 'The quorum holds a part of something. Start the recovery or the restore again; it begins anew.',

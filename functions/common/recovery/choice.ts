@@ -2,13 +2,14 @@
 import * as z from 'zod';
 import { isArchiveName } from '../archive/manifest.ts';
 
+export const archiveNameSchema = z
+  .string()
+  .refine(isArchiveName, 'is not the name of an archive; GET /clusters/{name}/archives lists them');
+
 export const restoreChoiceSchema = z.union(
   [
     z.strictObject({
-      archive: z
-        .string()
-        .refine(isArchiveName, 'is no name of an archive; GET /clusters/{name}/archives lists them')
-        .meta({ description: 'Name of an archive.' }),
+      archive: archiveNameSchema.meta({ description: 'Name of an archive.' }),
     }),
     z.strictObject({
       time: z.iso

@@ -55,7 +55,9 @@ test('every function that looks for the database is told of it, a wake as well a
   const told = namesOf(({ environment = {} }) => 'METADATA_DATABASE_ADDRESS' in environment);
   const looking = namesOf(({ handler }) => {
     const file = `${handler.slice(0, handler.lastIndexOf('.'))}.ts`;
-    return /metastoreFromEnv\(|'METADATA_DATABASE_ADDRESS'/.test(readFileSync(join(ROOT, file), 'utf8'));
+    return /metastoreFromEnv\(|connectAccept\(|'METADATA_DATABASE_ADDRESS'/.test(
+      readFileSync(join(ROOT, file), 'utf8'),
+    );
   });
   expect(told).toEqual(looking);
   expect(told).toEqual(expect.arrayContaining(['planCluster', 'beginWake', 'launchMembers', 'launchMember']));

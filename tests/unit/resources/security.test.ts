@@ -95,11 +95,14 @@ test('the bucket is closed, and keeps for a week what was deleted', () => {
   });
 });
 
-test('no function reads rows, or a secret', () => {
+test('no function reads a secret, and none rows but the one that copies them for a clone', () => {
   const template = templateSchema.parse({ Resources: Object.fromEntries(resourcesOf('function-roles.yml')) });
   const grants = idsOf(template, 'AWS::IAM::Role').flatMap((role) => grantsOf(template, role));
-  const read = grants.filter(({ action }) => action === 's3:GetObject').map(({ resource }) => resource);
-  expect([...new Set(read)].toSorted()).toEqual(['{Objects.Arn}/metadata/*', '{Objects.Arn}/settings/prices.json']);
+  const noRows = ['{Objects.Arn}/metadata/*', '{Objects.Arn}/settings/prices.json'];
+  const readers = idsOf(template, 'AWS::IAM::Role').filter((role) =>
+    grantsOf(template, role).some(({ action, resource }) => action === 's3:GetObject' && !noRows.includes(resource)),
+  );
+  expect(readers).toEqual(['CopyOriginRole']);
   expect(grants.filter(({ action }) => /^(secretsmanager|kms|ssm|\*)/.test(action))).toEqual([]);
 });
 
@@ -155,6 +158,7 @@ describe('the API', () => {
   test('an operator may do all but what shapes, takes back or deletes', () => {
     expect(all.filter((request) => !may(operator, request))).toEqual([
       'POST/clusters',
+      'POST/clusters/name/actions/clone',
       'POST/clusters/name/actions/configure',
       'POST/clusters/name/actions/delete',
       'POST/clusters/name/actions/migrate',

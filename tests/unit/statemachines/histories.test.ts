@@ -25,7 +25,7 @@ const WORST_CASES: Readonly<Record<string, History>> = {
     total: 17_371,
   },
   'clean-up-cluster': { loops: {}, total: 162 },
-  'create-cluster': { loops: {}, total: 256 },
+  'create-cluster': { loops: { CopyOrigin: { seconds: 0, events: 125 } }, total: 415 },
   'delete-cluster': {
     loops: {
       BeginDelete: { seconds: 10_800, events: 16_977 },

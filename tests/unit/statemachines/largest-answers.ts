@@ -255,6 +255,10 @@ export const ANSWERS: Readonly<Record<string, object>> = {
   ]),
   'close-entry': { closed: true },
   'divert-requests': { outcome: 'wake-wanted' },
+  'copy-origin': {
+    done: false,
+    restore: { origin: cluster, archive, revision: 10 ** 12, skipTo: new Date(0).toISOString() },
+  },
   'drain-nodes': {
     ready: false,
     reason: boundedNames(
@@ -283,7 +287,7 @@ export const ANSWERS: Readonly<Record<string, object>> = {
   } satisfies ObservedMembers,
   'open-entry': { hosts: [`${cluster}.*`, ...spec.hosts] },
   'open-metadata': { addresses: peerUrls },
-  'plan-cluster': { ...operation, brokers, members, roles },
+  'plan-cluster': { ...operation, origin: { cluster, archive }, brokers, members, roles },
   'plan-recovery': restorePlan,
   'plan-upgrade': decideUpgrade({
     ...{ size: memberCount(spec.metadata), deployed: `registry.example.com/${'i'.repeat(400)}:v3.6.16` },

@@ -255,3 +255,19 @@ function holds(condition: unknown): boolean {
   if (name === 'Fn::And') return parts.every(holds);
   throw new Error(`A condition made with ${name} is new here.`);
 }
+
+test('with everything that adds resources it is still a template that CloudFormation takes', async () => {
+  const parts: VariantName[] = [
+    'endpoints, and ARM',
+    'metadata in Aurora',
+    'people who sign in',
+    'a certificate, a key, a mail address, nothing kept',
+  ];
+  const text = await packageVariant(settings, {
+    stage: VARIANT_STAGE,
+    params: parts.flatMap((name) => VARIANTS[name]),
+  });
+  // Neither quota can be raised: past them a part has to go into a stack of its own.
+  expect(Object.keys((JSON.parse(text) as { Resources: object }).Resources).length).toBeLessThanOrEqual(500);
+  expect(Buffer.byteLength(text)).toBeLessThan(1_000_000);
+});
