@@ -14,6 +14,7 @@ const DIALOGS = {
   configure: lazy(async () => ({ default: (await import('./reshape.tsx')).ConfigureDialog })),
   upgrade: lazy(async () => ({ default: (await import('./reshape.tsx')).UpgradeDialog })),
   migrate: lazy(async () => ({ default: (await import('./migrate.tsx')).MigrateDialog })),
+  clone: lazy(async () => ({ default: (await import('./clone.tsx')).CloneDialog })),
   idle: lazy(async () => ({ default: (await import('./idle.tsx')).IdleDialog })),
   pause: lazy(async () => ({ default: (await import('./pause.tsx')).PauseDialog })),
   resume: lazy(async () => ({ default: (await import('./pause.tsx')).ResumeDialog })),
@@ -52,6 +53,7 @@ export function Actions({ cluster, onEnd }: ActionProps) {
             : { id: 'resume', text: 'End the pause ...', ...offered('resume') },
           // Also while something is under way: that may have died.
           { id: 'recover', text: 'Recover ...', ...offered('recover') },
+          { id: 'clone', text: 'Clone ...', ...offered('clone', busy) },
           { id: 'delete', text: 'Delete ...', ...offered('delete', busy) },
         ]}
         onItemClick={({ detail }) => {

@@ -1,14 +1,12 @@
 /** A new cluster. */
-import FormField from '@cloudscape-design/components/form-field';
-import Input from '@cloudscape-design/components/input';
 import { useState } from 'react';
 import { plural } from '../../cli/text/quantities.ts';
 import { memberCount, memberSize } from '../../functions/common/cluster/member-tasks.ts';
 import { RELEASES, DEFAULT_RELEASE } from '../../functions/common/releases/profiles.ts';
 import { createCluster } from '../api/client.ts';
-import { ApiTrouble } from '../api/trouble.ts';
 import { clusterLink } from '../shell/route.ts';
 import { Dialog } from './dialog.tsx';
+import { NameField, requiredName } from './name.tsx';
 import { StoreField, THREE_MEMBERS, type Store } from './stores.tsx';
 
 export function CreateDialog({ onEnd }: { readonly onEnd: () => void }) {
@@ -20,20 +18,7 @@ export function CreateDialog({ onEnd }: { readonly onEnd: () => void }) {
       title="Create a cluster"
       form={
         <>
-          <FormField
-            label="Name"
-            description="Lower case letters, digits and hyphens; it becomes part of its host name"
-          >
-            <Input
-              value={name}
-              autoFocus
-              autoComplete={false}
-              placeholder="demo"
-              onChange={({ detail }) => {
-                setName(detail.value);
-              }}
-            />
-          </FormField>
+          <NameField name={name} onName={setName} />
           <StoreField store={store} onStore={setStore} />
           <p className="detail">
             Sizes and settings can be changed later. Host names of its own are given with `redkite cluster create
@@ -41,10 +26,7 @@ export function CreateDialog({ onEnd }: { readonly onEnd: () => void }) {
           </p>
         </>
       }
-      plan={() => {
-        if (name.trim() !== '') return { name: name.trim(), metadata: store.metadata };
-        throw new ApiTrouble('The cluster has no name yet.', { code: 'no_name', advice: 'Give it one, such as demo.' });
-      }}
+      plan={() => ({ name: requiredName(name), metadata: store.metadata })}
       shown={(spec) => {
         const members = Array.from({ length: memberCount(spec.metadata) }, () => memberSize(spec.metadata));
         const tasks = [...roles, ...members];

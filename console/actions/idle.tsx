@@ -8,12 +8,20 @@ import { keepAwakeText, parseKeepAwake } from '../../cli/text/written.ts';
 import { setIdlePolicy } from '../api/client.ts';
 import type { ActionProps } from './actions.tsx';
 import { Dialog } from './dialog.tsx';
+import { Week } from './week.tsx';
 
 export function IdleDialog({ cluster: { name, spec }, onEnd }: ActionProps) {
   const [never, setNever] = useState(spec.idle.never);
   const [window, setWindow] = useState(String(spec.idle.window));
   const [minimumAwake, setMinimumAwake] = useState(String(spec.idle.minimumAwake));
   const [times, setTimes] = useState(spec.idle.keepAwake.map(keepAwakeText).join('\n'));
+  const typed = () => ({
+    ...{ never, window: Number(window), minimumAwake: Number(minimumAwake) },
+    keepAwake: times
+      .split('\n')
+      .filter((line) => line.trim() !== '')
+      .map(parseKeepAwake),
+  });
   return (
     <Dialog
       title={`When ${name} falls asleep`}
@@ -63,15 +71,10 @@ export function IdleDialog({ cluster: { name, spec }, onEnd }: ActionProps) {
               }}
             />
           </FormField>
+          <Week name={name} typed={typed} />
         </>
       }
-      plan={() => ({
-        ...{ never, window: Number(window), minimumAwake: Number(minimumAwake) },
-        keepAwake: times
-          .split('\n')
-          .filter((line) => line.trim() !== '')
-          .map(parseKeepAwake),
-      })}
+      plan={typed}
       shown={(policy) => (
         <ul>
           {policy.never ? (

@@ -125,14 +125,19 @@ async function everyPage(of: { readonly deleted?: true }): Promise<Api.Cluster[]
   return found;
 }
 
-export const showCluster = (name: string) =>
-  ask<Api.ShowClusterResponse>('GET', { url: '/clusters/{name}', path: { name } } satisfies Api.ShowClusterData);
+export const showCluster = (name: string, query: { readonly traffic?: true } = {}) =>
+  ask<Api.ShowClusterResponse>('GET', { url: '/clusters/{name}', path: { name }, query } satisfies Api.ShowClusterData);
 
 export const showCost = (name: string) =>
   ask<Api.ShowCostResponse>('GET', { url: '/clusters/{name}/cost', path: { name } } satisfies Api.ShowCostData);
 
 export const createCluster = (body: Api.ClusterSpec) =>
   ask<Api.CreateClusterResponse>('POST', { url: '/clusters', body } satisfies Api.CreateClusterData);
+
+export const cloneCluster = (name: string, body: Api.CloneRequest) =>
+  ask<Api.CloneClusterResponse>('POST', {
+    ...{ url: '/clusters/{name}/actions/clone', path: { name }, body },
+  } satisfies Api.CloneClusterData);
 
 export const actOnCluster = (name: string, action: 'sleep' | 'wake') =>
   ask<Api.ActOnClusterResponse>('POST', {

@@ -2,8 +2,9 @@
 import { dollars, duration, plural, since } from '../../cli/text/quantities.ts';
 import { policyFacts } from '../../cli/text/cluster.ts';
 import { useAnswer, useNow } from '../api/answer.ts';
-import { showCluster, showCost } from '../api/client.ts';
+import { showCluster } from '../api/client.ts';
 import type { Cluster, Cost } from '../api/contract/types.gen.ts';
+import { useCost } from '../api/cost.ts';
 import { Actions } from '../actions/actions.tsx';
 import { brokenParts, CONDITION_WORDS, isUnderWay } from '../clusters/health.ts';
 import { Awake, State } from '../clusters/table.tsx';
@@ -17,7 +18,6 @@ import { Parts } from './parts.tsx';
 
 const BUSY_MS = 2_000;
 const QUIET_MS = 15_000;
-const COST_MS = 10 * 60_000;
 
 export function ClusterPage({ name }: { readonly name: string }) {
   const { value, trouble, again } = useAnswer(
@@ -159,6 +159,7 @@ function Use({ cluster, now }: { readonly cluster: Cluster; readonly now: number
     ['By itself it', policyWords(spec.idle)],
     ['Host names', hosts.join(', ')],
     ['Milvus', spec.release],
+    ['A clone of', cluster.origin?.cluster],
     ['Created', since(createdAt, now)],
     ...Object.entries(spec.settings).map(([setting, value]) => [setting, String(value)] as const),
   ];
@@ -185,11 +186,7 @@ const policyWords = (policy: Cluster['spec']['idle']) =>
   policyFacts(policy).replaceAll(/ {2,}/g, ' ').replaceAll('\n', '; ');
 
 function CostCard({ name }: { readonly name: string }) {
-  const { value, trouble } = useAnswer(
-    `cost ${name}`,
-    () => showCost(name),
-    () => COST_MS,
-  );
+  const { value, trouble } = useCost(name);
   return (
     <section className="card inside" aria-labelledby="cost">
       <h2 id="cost">Cost this month</h2>
@@ -210,7 +207,7 @@ function CostShown({ cost }: { readonly cost: Cost }) {
           <span className="figure saved">{dollars(month.saved)}</span> saved by sleep
         </p>
       </div>
-      <Awake hours={month.hours} />
+      <Awake days={cost.days} />
       <p className="detail">{`${plural(month.wakes, 'wake')} and ${plural(month.sleeps, 'sleep')}`}</p>
       <details>
         <summary>A whole month, part by part</summary>

@@ -4,8 +4,9 @@
  */
 import { dollars, duration, since } from '../../cli/text/quantities.ts';
 import { useAnswer, useNow } from '../api/answer.ts';
-import { showCluster, showCost } from '../api/client.ts';
+import { showCluster } from '../api/client.ts';
 import type { Cluster, Cost } from '../api/contract/types.gen.ts';
+import { useCost } from '../api/cost.ts';
 import { clusterLink } from '../shell/route.ts';
 import type { Order } from './choose.ts';
 import { healthOf, phaseWords, toneOf } from './health.ts';
@@ -40,9 +41,9 @@ export function ClusterTable({ clusters, order, onOrder }: TableProps) {
             {sorted('name', 'Cluster')}
             {sorted('state', 'State')}
             <th scope="col">Last request</th>
-            <th scope="col">Awake this month</th>
+            <th scope="col">Awake</th>
             <th scope="col" className="number">
-              Cost
+              Cost this month
             </th>
             <th scope="col" className="number">
               Saved by sleep
@@ -59,17 +60,11 @@ export function ClusterTable({ clusters, order, onOrder }: TableProps) {
   );
 }
 
-/** They change by the hour, and each is a request of its own. */
-const COST_MS = 10 * 60_000;
 const LAST_MS = 60_000;
 
 function Row({ cluster, now }: { readonly cluster: Cluster; readonly now: number }) {
   const { name, phaseSince, hosts, phase } = cluster;
-  const { value: cost, trouble } = useAnswer(
-    `cost ${name}`,
-    () => showCost(name),
-    () => COST_MS,
-  );
+  const { value: cost, trouble } = useCost(name);
   const { good, words } = healthOf(cluster);
   const month = (of: (month: Cost['month']) => string) =>
     cost === undefined ? (
@@ -91,7 +86,7 @@ function Row({ cluster, now }: { readonly cluster: Cluster; readonly now: number
       <td data-label="Last request">
         {phase === 'awake' ? <LastRequest name={name} now={now} /> : phase === 'asleep' ? 'before it fell asleep' : '-'}
       </td>
-      <td data-label="Awake this month">{cost === undefined ? month(() => '') : <Awake hours={cost.month.hours} />}</td>
+      <td data-label="Awake">{cost === undefined ? month(() => '') : <Awake days={cost.days} />}</td>
       <td className="number" data-label="Cost">
         {month(({ total }) => dollars(total))}
       </td>
@@ -122,15 +117,21 @@ function LastRequest({ name, now }: { readonly name: string; readonly now: numbe
   );
 }
 
-export function Awake({ hours }: { readonly hours: Cost['month']['hours'] }) {
-  const share = hours.elapsed === 0 ? 0 : hours.running / hours.elapsed;
+/** A bar a day, 24 hours high. */
+export function Awake({ days }: Pick<Cost, 'days'>) {
+  const hours = days.reduce((sum, { running }) => sum + running, 0);
   return (
     <span className="awake-hours">
-      <span>{`${hours.running.toFixed(0)} of ${hours.elapsed.toFixed(0)} h`}</span>
-      <svg viewBox="0 0 100 6" preserveAspectRatio="none" aria-hidden="true">
-        <rect className="track" width="100" height="6" rx="3" />
-        <rect className="filled" width={Math.round(share * 100)} height="6" rx="3" />
+      <svg viewBox={`0 0 ${days.length} 24`} preserveAspectRatio="none" aria-hidden="true">
+        {days.map(({ day, running }, index) => (
+          <g key={day}>
+            <title>{`${day}: ${duration(running * 3_600)}`}</title>
+            <rect className="track" x={index} width="0.8" height="24" />
+            <rect className="filled" x={index} y={24 - running} width="0.8" height={running} />
+          </g>
+        ))}
       </svg>
+      <span className="detail">{`${hours.toFixed(0)} h in the last ${days.length} days`}</span>
     </span>
   );
 }

@@ -131,6 +131,28 @@ describe('where metadata is', () => {
   });
 });
 
+test('while a policy is typed, the last week is shown as it would have been', async () => {
+  api.play(script());
+  await open('#/clusters/catalogue');
+  await choose('When it falls asleep ...');
+  const told = dialog().locator('figure').getByRole('status');
+  await told.getByText('saved').waitFor();
+  const numbers = async () =>
+    (await told.textContent())
+      ?.match(/(\d+) h asleep, (\d+) wakes?, \$([\d.]+)/)
+      ?.slice(1)
+      .map(Number);
+  const before = (await numbers()) ?? [];
+  expect(await violations()).toEqual([]);
+  await page.getByLabel('After so many minutes').fill('5');
+  expect((await numbers())?.map((now, index) => now > (before[index] ?? Infinity))).toEqual([true, true, true]);
+  await page.getByLabel('Times in which it stays awake').fill('0 8 *');
+  await told.getByText('That is no policy yet.').waitFor();
+  await page.getByLabel('Times in which it stays awake').fill('');
+  await page.getByLabel('Never by itself').check();
+  expect([await numbers(), await page.locator('g.down rect').count(), changes()]).toEqual([[0, 0, 0], 0, []]);
+});
+
 test('a dialog that was closed closes no other one when it has its answer', async () => {
   api.play(script());
   await open('#/clusters/catalogue');

@@ -162,15 +162,37 @@ test('when the command has ended, the page says so', async () => {
 });
 
 /** Of docs/console.md: run with REDKITE_PICTURES=1 to take them anew. */
-(process.env['REDKITE_PICTURES'] ? test : test.skip)('pictures of the documents', async () => {
-  api.play(script());
-  await open('', { viewport: { width: 1120, height: 640 } });
-  await page.getByText('Saved by sleep').waitFor();
-  await page.waitForLoadState('networkidle');
-  await page.screenshot({ path: 'docs/images/console-clusters.png' });
-  await page.getByRole('link', { name: 'catalogue' }).click();
-  await page.getByText('saved by sleep').waitFor();
-  await page.screenshot({ path: 'docs/images/console-cluster.png' });
+(process.env['REDKITE_PICTURES'] ? describe : describe.skip)('pictures of the documents', () => {
+  const high = (height: number) => ({ viewport: { width: 1120, height } });
+  const take = async (name: string) => {
+    await page.waitForLoadState('networkidle');
+    await page.screenshot({ path: `docs/images/console-${name}.png`, animations: 'disabled' });
+  };
+  beforeEach(() => {
+    api.play(script());
+  });
+
+  test.each<[string, string, string, BrowserContextOptions]>([
+    ['clusters', '', 'in the last 30 days', high(860)],
+    ['cluster', '#/clusters/catalogue', 'so far', high(860)],
+    ['waking', '#/clusters/recipes', 'AwaitServices', high(1400)],
+    ['archives', '#/clusters/catalogue/archives', 'found whole', high(860)],
+    ['deleted', '#/deleted', 'drafts', high(440)],
+    ['telephone', '', 'in the last 30 days', { viewport: { width: 360, height: 960 }, colorScheme: 'dark' }],
+  ])('%s', async (name, path, text, options) => {
+    await open(path, options);
+    await main().getByText(text).first().waitFor({ state: 'attached' });
+    await take(name);
+  });
+
+  test('idle', async () => {
+    await open('#/clusters/catalogue', high(760));
+    await button('Change').click();
+    await page.getByRole('menuitem', { name: 'When it falls asleep' }).click();
+    await page.getByLabel('After so many minutes').fill('90');
+    await page.getByText('that would have been').waitFor();
+    await take('idle');
+  });
 });
 
 test('an address that changes before the page listens for that is followed', async () => {

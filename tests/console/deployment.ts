@@ -14,6 +14,7 @@ import { clusterListSchema, clusterView, clusterViewSchema } from '../../functio
 import type { ExecutionView } from '../../functions/common/http/execution.ts';
 import { operationListSchema } from '../../functions/common/http/operation-view.ts';
 import { clusterNotFound } from '../../functions/common/http/problem.ts';
+import { noteUse, trafficView } from '../../functions/common/idle/traffic.ts';
 import type { IdleView } from '../../functions/common/idle/view.ts';
 import {
   configured,
@@ -48,6 +49,20 @@ const idle: IdleView = {
   ...{ because: 'active', reason: 'its last request (Search) is 4 minutes old, and it falls asleep after 30' },
   ...{ lastActivity: { at: at(4), what: 'Search' }, idleSince: at(4), nextPossibleSleep: at(-26) },
 };
+
+/** A job each night, and people who come and go in office hours. */
+function isUsed(moment: Date, slot: number): boolean {
+  const [day, hour] = [moment.getUTCDay(), moment.getUTCHours()];
+  if (hour === 2) return moment.getUTCMinutes() < 10;
+  return day % 6 !== 0 && hour >= 8 && hour < 18 && Math.sin(slot / 4) + Math.sin(slot) > 0.2;
+}
+const WEEK = 7 * 24 * 60;
+const TRAFFIC = trafficView(
+  Array.from({ length: WEEK / 5 }, (_, slot) => new Date(at(WEEK - slot * 5)))
+    .filter(isUsed)
+    .reduce((known, moment) => noteUse(known, moment), noteUse(undefined, new Date(at(2 * WEEK)))),
+  NOW,
+);
 
 type Changes = Partial<Omit<ClusterRecord, 'spec'>> & { readonly spec?: object };
 
@@ -239,7 +254,10 @@ export function script(records: readonly ClusterRecord[] = RECORDS): Script {
     'GET /clusters/gone': [problem(...problemOf(clusterNotFound('gone')))],
   };
   [...records, ...DELETED].forEach((record, index) => {
-    answers[`GET /clusters/${record.name}`] = [answerOf(record, record.phase === 'awake' ? idle : undefined)];
+    answers[`GET /clusters/${record.name}`] = ({ query }) =>
+      query['traffic'] === 'true'
+        ? ok(clusterViewSchema.parse({ ...shown(record), traffic: TRAFFIC }))
+        : answerOf(record, record.phase === 'awake' ? idle : undefined);
     Object.assign(answers, changes(record));
     answers[`GET /clusters/${record.name}/cost`] = [ok(aCost(record.name, AWAKE_HOURS[index % AWAKE_HOURS.length]))];
   });

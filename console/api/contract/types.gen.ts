@@ -266,6 +266,40 @@ export type MigrateRequest = {
     dryRun?: boolean;
 };
 
+export type CloneRequest = {
+    /**
+     * Of the new cluster.
+     */
+    name: string;
+    /**
+     * The state to begin with; the present one without.
+     */
+    archive?: string;
+    /**
+     * Host names, beside `<name>.*`, under which the load balancer recognises the cluster.
+     */
+    hosts?: Array<string>;
+    metadata?: {
+        /**
+         * A quorum of etcd; so without a word.
+         */
+        store?: 'etcd';
+        /**
+         * etcd members. One is for trying out: it survives nothing.
+         */
+        members?: 1 | 3 | 5;
+    } | {
+        /**
+         * The Aurora of the deployment, where it has one.
+         */
+        store: 'aurora';
+        /**
+         * Tasks between Milvus and Aurora. They hold no data: any of them may be lost.
+         */
+        replicas?: number;
+    };
+};
+
 export type Cluster = {
     name: string;
     phase: 'creating' | 'awake' | 'falling-asleep' | 'asleep' | 'waking' | 'recovering' | 'upgrading' | 'scaling' | 'deleting' | 'failed';
@@ -303,6 +337,13 @@ export type Cluster = {
     deletion?: {
         operation: string;
         at: string;
+    };
+    /**
+     * Of a clone: what it was made from.
+     */
+    origin?: {
+        cluster: string;
+        archive?: string;
     };
     /**
      * The last time that people chose a state to go back to.
@@ -357,6 +398,10 @@ export type Cluster = {
      * Why it is awake, and until when. Of one cluster that is awake, not in the list.
      */
     idle?: IdleState;
+    /**
+     * When it was used in the last week, or since it is known; where it is asked for.
+     */
+    traffic?: Traffic;
     createdAt: string;
 };
 
@@ -388,6 +433,18 @@ export type IdleState = {
      * When it falls asleep if nothing is asked of it; absent where that cannot be told.
      */
     nextPossibleSleep?: string;
+};
+
+export type Traffic = {
+    from: string;
+    to: string;
+    /**
+     * To five minutes, oldest first.
+     */
+    used: Array<{
+        from: string;
+        to: string;
+    }>;
 };
 
 /**
@@ -578,6 +635,13 @@ export type Cost = {
          */
         saved: number;
     };
+    /**
+     * Hours with tasks on each of the last 30 days (UTC), today at the end.
+     */
+    days: Array<{
+        day: string;
+        running: number;
+    }>;
     notes: Array<string>;
 };
 
@@ -1277,7 +1341,12 @@ export type ShowClusterData = {
          */
         name: string;
     };
-    query?: never;
+    query?: {
+        /**
+         * With `traffic`.
+         */
+        traffic?: boolean;
+    };
     url: '/clusters/{name}';
 };
 
@@ -1286,6 +1355,10 @@ export type ShowClusterErrors = {
      * There is no such cluster (`cluster_not_found`)
      */
     404: Problem;
+    /**
+     * The request has invalid fields (`invalid_request`)
+     */
+    422: Problem;
     /**
      * Redkite failed (`internal`)
      */
@@ -1963,6 +2036,66 @@ export type MigrateClusterResponses = {
 };
 
 export type MigrateClusterResponse = MigrateClusterResponses[keyof MigrateClusterResponses];
+
+export type CloneClusterData = {
+    body: CloneRequest;
+    headers?: {
+        /**
+         * A request sent again with the same key gets the answer of the first one; without it, within a minute.
+         */
+        'Idempotency-Key'?: string;
+    };
+    path: {
+        /**
+         * Name of the cluster; it becomes part of its host name.
+         */
+        name: string;
+    };
+    query?: never;
+    url: '/clusters/{name}/actions/clone';
+};
+
+export type CloneClusterErrors = {
+    /**
+     * The body is not valid JSON (`malformed_body`)
+     */
+    400: Problem;
+    /**
+     * There is no such cluster (`cluster_not_found`); There is no such archive (`archive_not_found`)
+     */
+    404: Problem;
+    /**
+     * The cluster exists already (`cluster_exists`); Data of a deleted cluster of this name was retained (`data_retained`); The host name belongs to another cluster (`host_taken`); Somebody else changed the cluster at the same moment (`conflict`); The archive cannot be used (`archive_unusable`); The cluster is not in a phase in which this can be done (`wrong_phase`); What the cluster would need was not retained (`not_retained`)
+     */
+    409: Problem;
+    /**
+     * The body is too large (`body_too_large`)
+     */
+    413: Problem;
+    /**
+     * The request has invalid fields (`invalid_request`)
+     */
+    422: Problem;
+    /**
+     * Redkite failed (`internal`)
+     */
+    500: Problem;
+    /**
+     * Redkite cannot do this right now (`unavailable`)
+     */
+    503: Problem;
+};
+
+export type CloneClusterError = CloneClusterErrors[keyof CloneClusterErrors];
+
+export type CloneClusterResponses = {
+    /**
+     * The new cluster is being created; follow its phase.
+     */
+    202: Cluster;
+};
+
+export type CloneClusterResponse = CloneClusterResponses[keyof CloneClusterResponses];
 
 export type UndeleteClusterData = {
     body?: never;
