@@ -38,6 +38,7 @@ export default {
     'naps',
     'metastore',
     'console',
+    'tour',
     'fuzz',
   ].map(project),
 };

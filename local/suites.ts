@@ -6,6 +6,7 @@ import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { execa } from 'execa';
+import { bundle as bundleCommand } from '../cli/bundle.ts';
 import { buildOfficial } from '../tests/metastore/official.ts';
 import { mariadbPrograms } from '../tests/metastore/world/mariadb-programs.ts';
 import { chaos, type ChaosInput } from './chaos.ts';
@@ -150,6 +151,14 @@ const webConsole: Suite = async (settings, options) => {
   return jest('console', '--runInBand')(settings, options);
 };
 
+const TOUR_TEST_MS = 10 * 60_000;
+
+/** Every command, and the web console, before real clusters. */
+const tour: Suite = async (settings, options) => {
+  await Promise.all([ensureBrowser(say), buildConsole(settings), bundleCommand(), down(settings)]);
+  return jest('tour', '--runInBand', `--testTimeout=${TOUR_TEST_MS}`)(settings, options);
+};
+
 /**
  * A part after the other, each with what it is and how long all has taken so far. `--only <part of a path>` runs some of it, with
  * `:<part of a name>` after it single cases; `--share i/n` is the i-th of n shares (naps.ts).
@@ -223,6 +232,7 @@ const LONG_SUITES: Readonly<Record<string, Suite>> = {
   /** On a stack of its own, that is deployed again and again with another etcd. */
   upgrade: jest('upgrade', '--runInBand'),
   naps,
+  tour,
   /** Has not run yet (docs/roadmap.md). */
   fuzz,
   'all-metastore': metastore('long'),
