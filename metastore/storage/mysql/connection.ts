@@ -123,8 +123,12 @@ function answersTo(connection: mysql.Connection, query: mysql.QueryOptions, room
       const own = weightOf(row as Row);
       weight.statement += own;
       weight.packet += own;
-      if (weight.statement > room.statement || weight.packet > room.packet) reject(new TooMuchError());
-      else rows.push(row as Row);
+      rows.push(row as Row);
+      if (weight.statement <= room.statement && weight.packet <= room.packet) return;
+      // The driver's timer keeps the query, and all of this with it.
+      answers.length = 0;
+      rows.length = 0;
+      reject(new TooMuchError());
     })
     .on('end', () => {
       resolve(answers as Rows[]);

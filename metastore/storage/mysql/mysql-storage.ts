@@ -2,13 +2,15 @@
 import { randomBytes } from 'node:crypto';
 import type { Storage } from '../storage.ts';
 import { openSession, type Session, type SessionOptions } from './connection.ts';
+import { durableReads } from './durable.ts';
 import { isRefused, isUnknownDatabase } from './failures.ts';
+import { readExpiry, readLease, readLeases, renewLeases } from './leases.ts';
 import { DatabaseLostError, migrate } from './migrate.ts';
 import { Pool } from './pool.ts';
-import { BEGIN, readFootprint, readHistory, readRanges, READER_SETUP } from './reader.ts';
-import { toBigint, toBytes, toHead, toLease, toNumber } from './rows.ts';
+import { readFootprint, readHistory, readRanges, READER_SETUP } from './reader.ts';
+import { toNumber } from './rows.ts';
 import { MOST_KEY_BYTES } from './schema.ts';
-import { expiredLeases, HEAD, leaseDetail, renewal, trimming } from './text.ts';
+import { trimming } from './text.ts';
 import { Writer, WRITER_SETUP } from './writer.ts';
 
 export interface MysqlOptions extends Omit<SessionOptions, 'setup'> {
@@ -84,6 +86,7 @@ export function mysqlStorage(options: MysqlOptions): Storage & { readonly connec
   const upkeep = pool('upkeep', 2, [...WRITER_SETUP], openNew);
   const pools = [writes, reads, tail, upkeep];
   const writer = new Writer(writes, randomBytes(16));
+  const durable = durableReads();
 
   return {
     mostKeyBytes: MOST_KEY_BYTES,
@@ -96,44 +99,26 @@ export function mysqlStorage(options: MysqlOptions): Storage & { readonly connec
       return identity;
     },
     write: (footprint, decide, isWanted) => writer.write(footprint, decide, isWanted),
-    read: (footprint, isWanted) => reads.run((session) => readFootprint(session, footprint), isWanted),
-    ranges: (queries, isWanted) => reads.run((session) => readRanges(session, queries), isWanted),
-    history: (query) => (query.range === undefined ? tail : reads).run((session) => readHistory(session, query)),
-    renew: (ids) =>
-      upkeep.run(async (session) => {
-        const [head, , rows] = await session.run([HEAD, ...renewal(ids)]);
-        const ttls = new Map((rows ?? []).map((row) => [toBigint(row[0]), toNumber(row[1])]));
-        return { revision: toHead(head).revision, ttls };
-      }),
+    read: (footprint, isWanted) =>
+      reads.run(
+        durable((session) => readFootprint(session, footprint)),
+        isWanted,
+      ),
+    ranges: (queries, isWanted) =>
+      reads.run(
+        durable((session) => readRanges(session, queries)),
+        isWanted,
+      ),
+    history: (query) =>
+      (query.range === undefined ? tail : reads).run(durable((session) => readHistory(session, query))),
+    renew: (ids) => upkeep.run(durable((session) => renewLeases(session, ids))),
     lease: (id, withKeys, isWanted) =>
-      reads.run(async (session) => {
-        const [, head, rows, keys] = await session.run([BEGIN, HEAD, ...leaseDetail(id, withKeys), 'COMMIT']);
-        const { revision, now } = toHead(head);
-        const row = rows?.[0];
-        if (row === undefined) return { revision, detail: undefined };
-        const names = withKeys ? (keys ?? []).map(([name]) => toBytes(name)) : [];
-        return { revision, detail: { lease: toLease(row), now, keys: names } };
-      }, isWanted),
-    leases: (isWanted) =>
-      reads.run(async (session) => {
-        const [, head, rows] = await session.run([
-          BEGIN,
-          HEAD,
-          'SELECT id FROM lease ORDER BY expires_at,id',
-          'COMMIT',
-        ]);
-        return { revision: toHead(head).revision, ids: (rows ?? []).map(([id]) => toBigint(id)) };
-      }, isWanted),
-    expiry: (limit) =>
-      upkeep.run(async (session) => {
-        const [expired = [], next] = await session.run(expiredLeases(limit));
-        const left = next?.[0]?.[0];
-        return {
-          expired: expired.map(([id]) => toBigint(id)),
-          overdueMs: toNumber(expired[0]?.[1]),
-          nextInMs: left === null || left === undefined ? undefined : toNumber(left),
-        };
-      }),
+      reads.run(
+        durable((session) => readLease(session, id, withKeys)),
+        isWanted,
+      ),
+    leases: (isWanted) => reads.run(durable(readLeases), isWanted),
+    expiry: (limit) => upkeep.run((session) => readExpiry(session, limit)),
     trim: () =>
       upkeep.run(async (session) => {
         const [, answer] = await session.run(trimming(TRIMMED_AT_ONCE));

@@ -9,6 +9,7 @@ import type { Footprint } from '../../engine/footprint.ts';
 import type { Change, WriteState } from '../../engine/write-state.ts';
 import type { Decision, IsWanted } from '../storage.ts';
 import type { Session } from './connection.ts';
+import { AWAIT_COMMITS, COMMIT_LOCK_RELEASED, TAKE_COMMIT_LOCK } from './durable.ts';
 import type { Pool } from './pool.ts';
 import { ROOM_FOR_STATE } from './room.ts';
 import { readState, toNumber } from './rows.ts';
@@ -21,6 +22,7 @@ import { changeStatements, headUpdate, LOCKED_HEAD, stateOf, writerBatch, writer
 const LONGEST_PAUSE_SECONDS = 5;
 const WAIT_IN_TRANSACTION = `SET SESSION wait_timeout=${LONGEST_PAUSE_SECONDS}`;
 const WAIT_OUTSIDE = 'SET SESSION wait_timeout=28800';
+const COMMIT = [TAKE_COMMIT_LOCK, 'COMMIT', `${WAIT_OUTSIDE},@released=${COMMIT_LOCK_RELEASED}`];
 
 export const WRITER_SETUP = [
   // Every statement sees what the last holder of the lock has committed.
@@ -40,7 +42,7 @@ async function committed(session: Session, change: Change, writer: Buffer, batch
     packets.at(-1)?.push(statement);
     length += statement.length;
   }
-  packets.at(-1)?.push(headUpdate(change), writerUpdate(writer, batch), 'COMMIT', WAIT_OUTSIDE);
+  packets.at(-1)?.push(headUpdate(change), writerUpdate(writer, batch), ...COMMIT);
   for (const packet of packets) await session.run(packet);
 }
 
@@ -71,7 +73,7 @@ export class Writer {
       );
       const { change, result } = decide(readState(footprint, answers.slice(2)));
       if (change === undefined) {
-        await session.run(['ROLLBACK', WAIT_OUTSIDE]);
+        await session.run(['ROLLBACK', WAIT_OUTSIDE, AWAIT_COMMITS]);
         return result;
       }
       this.batch += 1;
@@ -82,7 +84,13 @@ export class Writer {
   }
 
   private async wasCommitted(session: Session, batch: number): Promise<boolean> {
-    const answers = await session.run(['START TRANSACTION', LOCKED_HEAD, writerBatch(this.id), 'COMMIT']);
+    const answers = await session.run([
+      'START TRANSACTION',
+      LOCKED_HEAD,
+      writerBatch(this.id),
+      'COMMIT',
+      AWAIT_COMMITS,
+    ]);
     return toNumber(answers[2]?.[0]?.[0]) === batch;
   }
 }

@@ -1,7 +1,8 @@
 /**
  * MariaDB's programs out of Debian's packages, unpacked into the cache: installed, they would start a database of the machine's own.
- * libfaketime comes along, for a replica whose clock is wrong.
+ * libfaketime comes along, for a replica whose clock is wrong, and strace, for a disk that stands still.
  */
+import { hash } from 'node:crypto';
 import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -9,7 +10,15 @@ import { ensureFolder } from '../../../local/setup/folder.ts';
 import { settingsForSlot } from '../../../local/settings.ts';
 
 /** What a Debian base lacks of what the programs are linked with, too. */
-const PACKAGES = ['mariadb-server-core', 'mariadb-client-core', 'libaio1', 'liburing2', 'libfaketime'];
+const PACKAGES = [
+  'mariadb-server-core',
+  'mariadb-client-core',
+  'libaio1',
+  'liburing2',
+  'libfaketime',
+  'strace',
+  'libunwind8',
+];
 
 export interface MariadbPrograms {
   readonly server: string;
@@ -18,6 +27,7 @@ export interface MariadbPrograms {
   readonly layout: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   readonly fakeTime: string;
+  readonly strace: string;
 }
 
 async function unpack(aside: string): Promise<void> {
@@ -30,7 +40,7 @@ async function unpack(aside: string): Promise<void> {
 }
 
 export async function mariadbPrograms(): Promise<MariadbPrograms> {
-  const folder = join(settingsForSlot(0).cacheDir, 'mariadb-programs');
+  const folder = join(settingsForSlot(0).cacheDir, `mariadb-programs-${hash('sha256', PACKAGES.join()).slice(0, 12)}`);
   await ensureFolder(folder, unpack);
   const usr = join(folder, 'usr');
   const libraries = join(usr, 'lib', 'x86_64-linux-gnu');
@@ -39,6 +49,7 @@ export async function mariadbPrograms(): Promise<MariadbPrograms> {
     install: join(usr, 'bin', 'mariadb-install-db'),
     layout: [`--basedir=${usr}`, `--lc-messages-dir=${join(usr, 'share', 'mysql')}`],
     env: { LD_LIBRARY_PATH: libraries },
+    strace: join(usr, 'bin', 'strace'),
     fakeTime: join(libraries, 'faketime', 'libfaketime.so.1'),
   };
 }
