@@ -139,18 +139,19 @@ custom:
     platform: node
     target: node24
     mainFields: [module, main]
-    # The AWS SDK tells some of its errors by the names of their classes.
-    keepNames: true
-    # As large as the code, and read when a function starts. Nothing is minified, so that a line of a stack can be read in the package
-    # itself, whose parts are headed by the files that they are of (decision 16).
+    # Less to read when a function starts (decision 16). Names stay as they are, for stacks, in lines that an editor can show.
+    minifyWhitespace: true
+    minifySyntax: true
+    lineLimit: 200
+    # Several times as large as the code, and read when a function starts.
     sourcemap: false
     concurrency: 4
     # What a rebuild would need is kept otherwise, for every function: 4 GiB of memory, and a third of the time.
     skipRebuild: true
-    # Both do more at a function's start than any function needs (decision 16).
+    plugins: resources/bundling.cjs
+    # It does more at a function's start than any function needs (decision 16).
     alias:
       '@aws-sdk/credential-provider-node': ./functions/common/lambda/credentials.ts
-      'node:http': ./functions/common/lambda/node-http.cjs
     # It reads .proto files for parts of gRPC that no function calls. Nothing of the SDK is here: its version is not left to
     # what the runtime happens to carry.
     exclude: ['@grpc/proto-loader']

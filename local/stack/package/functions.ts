@@ -3,11 +3,12 @@
  * them by one call of esbuild, which then reads each module once and not once a function.
  */
 import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { crc32, deflateRaw } from 'node:zlib';
-import { build, type Metafile, type OutputFile } from 'esbuild';
+import { build, type Metafile, type OutputFile, type Plugin } from 'esbuild';
 import { Zip } from 'fflate';
 import { z } from 'zod';
 import type { LocalSettings } from '../../settings.ts';
@@ -15,8 +16,9 @@ import { ensureEntry, sha256, type Entry } from './cache.ts';
 import { filesBelow, fingerprint } from './sources.ts';
 import type { PackagedTemplate } from './template.ts';
 
+const PLUGINS = 'resources/bundling.cjs';
 /** tsconfig.json and package.json are read by esbuild too; node_modules is what the lock file says. */
-const SOURCES = ['functions', 'package.json', 'package-lock.json', 'tsconfig.json'];
+const SOURCES = ['functions', PLUGINS, 'package.json', 'package-lock.json', 'tsconfig.json'];
 /** This file is part of what decides. */
 const MAKER = sha256(readFileSync(fileURLToPath(import.meta.url)));
 /** 50 MB each. */
@@ -39,7 +41,10 @@ const bundlingSchema = z.strictObject({
   platform: z.literal('node'),
   target: z.string(),
   mainFields: z.array(z.string()),
-  keepNames: z.boolean(),
+  plugins: z.literal(PLUGINS),
+  minifyWhitespace: z.boolean(),
+  minifySyntax: z.boolean(),
+  lineLimit: z.int(),
   sourcemap: z.literal(false),
   banner: z.record(z.string(), z.string()),
   alias: z.record(z.string(), z.string()),
@@ -107,6 +112,7 @@ async function* bundle(
     const { outputFiles, metafile } = await build({
       ...options,
       external,
+      plugins: createRequire(import.meta.url)(join(root, PLUGINS)) as Plugin[],
       absWorkingDir: root,
       entryPoints: [...new Set(batch.map(({ module }) => `${module}.ts`))],
       outbase: root,
@@ -130,7 +136,7 @@ async function* bundle(
 /** What the key of the cache does not know of must not be in the code. */
 function refuseUnknownInputs({ inputs }: Metafile): void {
   // Packages may stand elsewhere, where node_modules is a link.
-  const known = /^(\(disabled\):)?(functions|(\.\.\/.*)?node_modules)\//;
+  const known = /^builtin:|^(\(disabled\):)?(functions|(\.\.\/.*)?node_modules)\//;
   const unknown = Object.keys(inputs).filter((path) => !known.test(path));
   if (unknown.length > 0) {
     throw new Error(`Functions are made of functions/ and packages alone, and not of ${unknown.join(', ')}.`);

@@ -2,11 +2,11 @@
 import {
   DeleteObjectsCommand,
   GetObjectCommand,
-  NoSuchKey,
   PutObjectCommand,
   paginateListObjectsV2,
   type S3Client,
 } from '@aws-sdk/client-s3';
+import { hasName } from '../../lambda/errors.ts';
 import type { ObjectStore, ReadableStore, StoredObject } from './store.ts';
 
 /** Limit of DeleteObjects. */
@@ -23,7 +23,7 @@ export function s3Reader(client: S3Client, bucket: string, prefix: string): Read
         const bytes = await Body.transformToByteArray();
         return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
       } catch (error) {
-        if (error instanceof NoSuchKey) return undefined;
+        if (hasName(error, 'NoSuchKey')) return undefined;
         throw error;
       }
     },
