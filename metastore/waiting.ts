@@ -19,22 +19,20 @@ export function dropGone(line: { readonly waiting: { readonly over: boolean } }[
 /** `join` puts it into its line. Whoever waits for `timeoutMs` is told so. */
 export function waitFor<Answer>(timeoutMs: number, join: (waiting: Waiting<Answer>) => void): Promise<Answer> {
   return new Promise((resolve, reject) => {
-    let over = false;
-    const settle = (answer: Answer | Error): void => {
-      if (over) return;
-      over = true;
-      clearTimeout(timer);
-      if (answer instanceof Error) reject(answer);
-      else resolve(answer);
+    // No getter for `over`: V8 makes one anew each time, among its old objects, which keep all of a request from dying young.
+    const waiting = {
+      over: false,
+      settle: (answer: Answer | Error): void => {
+        if (waiting.over) return;
+        waiting.over = true;
+        clearTimeout(timer);
+        if (answer instanceof Error) reject(answer);
+        else resolve(answer);
+      },
     };
     const timer = setTimeout(() => {
-      settle(rpcError('timeout'));
+      waiting.settle(rpcError('timeout'));
     }, timeoutMs);
-    join({
-      settle,
-      get over() {
-        return over;
-      },
-    });
+    join(waiting);
   });
 }

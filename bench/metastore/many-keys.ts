@@ -7,7 +7,7 @@ import type { Servers } from './servers.ts';
 
 const KEYS = 1_000_000;
 const MANY = KEYS.toLocaleString('en');
-const COMPACTION_MS = 120_000;
+const COMPACTION_MS = 300_000;
 
 export async function withManyKeys(
   client: string,

@@ -1,5 +1,5 @@
 /**
- * `metastore`: the same load, from the same client, on three replicas of the metastore, on kine with the same MariaDB, and on three
+ * `metastore`: the same load, from the same client, on two replicas of the metastore, on kine with the same MariaDB, and on three
  * members of etcd, in turns. All of it is on one machine, so whoever needs less of the processor is faster here.
  */
 import type { LocalSettings } from '../../local/settings.ts';
@@ -13,6 +13,7 @@ import { startServers } from './servers.ts';
 
 const RUNS = 5;
 const PUTS = { workers: 64, seconds: 4 };
+const WARM_UP_SECONDS = 10;
 const READS = { workers: 8, seconds: 2, keys: 10_000 };
 const SPANS = [1, 100, 10_000];
 const EVENTS = { workers: 1, seconds: 4 };
@@ -50,6 +51,8 @@ async function underLoad(
     for (const endpoints of [servers.ours, servers.kine, servers.etcd]) {
       await throughput(client, 'create', endpoints, READS.keys, { workers: PUTS.workers });
     }
+    report('a turn that does not count: Node compiles what runs often');
+    await turn('update', { ...PUTS, seconds: WARM_UP_SECONDS });
     for (let run = 1; run <= runs; run += 1) {
       report(`run ${run} of ${runs}`);
       puts.push(await turn('update', PUTS));

@@ -2,6 +2,7 @@
  * What Milvus makes of it: the pass of `npm start` on a cluster with each store, in containers. One stack after the other, so that each pays for
  * what its store takes of the processor while it waits, and for nothing of the other.
  */
+import { setTimeout as sleep } from 'node:timers/promises';
 import { loadDigits } from '../../local/demo/digits.ts';
 import { COLLECTION, connect, store } from '../../local/demo/prove.ts';
 import { down } from '../../local/down.ts';
@@ -9,6 +10,9 @@ import type { LocalSettings } from '../../local/settings.ts';
 import { bringUp, entryOf } from '../../local/up.ts';
 import { measurement, type Measurement } from '../measurement.ts';
 import { ETCD } from './metrics.ts';
+
+/** Milvus answers a drop before it has done it, and tells nobody when it has. That is no part of the pass. */
+const DROP_MS = 3_000;
 
 /** Seconds of each. That of the start itself is not among them. */
 async function passes(settings: LocalSettings, runs: number, report: (line: string) => void): Promise<number[]> {
@@ -20,6 +24,7 @@ async function passes(settings: LocalSettings, runs: number, report: (line: stri
     const client = connect(await entryOf(settings));
     for (let run = 1; run <= runs; run += 1) {
       await client.dropCollection({ collection_name: COLLECTION });
+      await sleep(DROP_MS);
       const steps = Object.entries(await store(client, stored, () => undefined));
       report(`Milvus on ${settings.metadata}: ${steps.map(([name, ms]) => `${name} ${Math.round(ms)} ms`).join(', ')}`);
       seconds.push(steps.reduce((sum, [, ms]) => sum + ms, 0) / 1_000);

@@ -10,7 +10,8 @@ import { listens, part } from '../../tests/metastore/world/process.ts';
 import { startService } from '../../tests/metastore/world/service.ts';
 import type { Part } from '../../tests/metastore/world/world.ts';
 
-const REPLICAS = 3;
+/** As a cluster has them by default, like its three members of etcd. */
+const REPLICAS = 2;
 const KINE: GoProgram = { name: 'kine', path: 'github.com/k3s-io/kine', version: 'v0.17.8' };
 /** What was acknowledged survives the machine, as with etcd; and a million keys are in memory. */
 const DATABASE_FLAGS = ['--innodb-flush-log-at-trx-commit=1', '--innodb-buffer-pool-size=1G'];

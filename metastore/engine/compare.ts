@@ -1,4 +1,5 @@
 /** The conditions of a transaction (applyCompare in etcd's server/etcdserver/txn). */
+import { NOTHING } from './key-range.ts';
 import type { KeyValue } from './model.ts';
 import { COMPARE_RESULT, COMPARE_TARGET, type Compare } from './requests.ts';
 
@@ -6,7 +7,7 @@ function order(compare: Compare, kv: KeyValue | undefined): number {
   const against = (value: bigint) => (value < compare.number ? -1 : value > compare.number ? 1 : 0);
   switch (compare.target) {
     case COMPARE_TARGET.value:
-      return Buffer.compare(kv?.value ?? Buffer.alloc(0), compare.bytes);
+      return Buffer.compare(kv?.value ?? NOTHING, compare.bytes);
     case COMPARE_TARGET.create:
       return against(BigInt(kv?.createRevision ?? 0));
     case COMPARE_TARGET.mod:

@@ -1,5 +1,5 @@
 /** What has to be read before a group of writes can be decided: known from the requests alone. */
-import { isEmptyRange, isPoint, keyRange, mapKey, type KeyRange } from './key-range.ts';
+import { NOTHING, isEmptyRange, isPoint, keyRange, mapKey, type KeyRange } from './key-range.ts';
 import { NO_LEASE } from './model.ts';
 import type { Operation, WriteRequest } from './requests.ts';
 
@@ -41,7 +41,7 @@ class Collector {
         else this.past.push({ range: keyRange(operation.key, operation.rangeEnd), revision: operation.revision });
         return;
       case 'put':
-        this.keys(operation.key, Buffer.alloc(0));
+        this.keys(operation.key, NOTHING);
         if (operation.lease !== NO_LEASE) this.leases.add(operation.lease);
         return;
       case 'delete':

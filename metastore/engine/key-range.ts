@@ -6,6 +6,9 @@ export interface KeyRange {
   readonly to: Buffer | 'all' | undefined;
 }
 
+/** One for all: each new one is memory outside of the heap, which the collector has to keep track of. */
+export const NOTHING = Buffer.alloc(0);
+
 export function keyRange(key: Buffer, rangeEnd: Buffer): KeyRange {
   if (rangeEnd.length === 0) return { from: key, to: undefined };
   if (rangeEnd.length === 1 && rangeEnd[0] === 0) return { from: key, to: 'all' };

@@ -1,4 +1,5 @@
 /** What a range answers, given the keys that are there (executeRange in etcd's server/etcdserver/txn). */
+import { NOTHING } from './key-range.ts';
 import type { KeyValue } from './model.ts';
 import { SORT_ORDER, SORT_TARGET, type RangeAnswer, type RangeRequest } from './requests.ts';
 
@@ -33,8 +34,6 @@ function sorted(kvs: readonly KeyValue[], { sortOrder, sortTarget }: RangeReques
   if (compare === undefined) return kvs;
   return sortOrder === SORT_ORDER.descend ? kvs.toSorted((one, other) => compare(other, one)) : kvs.toSorted(compare);
 }
-
-const NOTHING = Buffer.alloc(0);
 
 export interface RangeRead {
   /** In order of their keys; at least `neededKeys` of them if there are as many. */

@@ -66,8 +66,9 @@ function checkTxnShape({ compare, success, failure }: TxnRequest, limits: TxnLim
 
 export function checkTxn(request: TxnRequest, limits: TxnLimits): void {
   checkTxnShape(request, limits);
-  checkOverlaps(request.success);
-  checkOverlaps(request.failure);
+  for (const branch of [request.success, request.failure]) {
+    if (branch.length > 1 || branch[0]?.kind === 'txn') checkOverlaps(branch);
+  }
 }
 
 /** Answered without the total order of writes. As in etcd, a nested transaction counts as a write whatever it does. */

@@ -1,4 +1,5 @@
 /** Requests about keys, from the wire to the engine. */
+import { NOTHING } from '../engine/key-range.ts';
 import { NO_LEASE } from '../engine/model.ts';
 import type { Compare, DeleteRequest, Operation, PutRequest, RangeRequest, TxnRequest } from '../engine/requests.ts';
 import { toBigint, toBuffer, toNumber, type Bytes, type Int64 } from './wire-types.ts';
@@ -98,7 +99,7 @@ function compare(sent: object): Compare {
     result: message.result,
     target: message.target,
     number: fits && field !== 'value' ? toBigint(message[field]) : 0n,
-    bytes: fits && field === 'value' ? toBuffer(message.value) : Buffer.alloc(0),
+    bytes: fits && field === 'value' ? toBuffer(message.value) : NOTHING,
   };
 }
 

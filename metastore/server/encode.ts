@@ -16,7 +16,7 @@ export type HeaderOf = (revision: number) => object;
 
 export function headerOf({ clusterId, memberId }: Identity): HeaderOf {
   const fixed = { clusterId: fromBigint(clusterId), memberId: fromBigint(memberId), raftTerm: TERM };
-  return (revision) => ({ ...fixed, revision });
+  return (revision) => ({ revision, ...fixed });
 }
 
 /** The header of what is inside a transaction tells the revision only. */

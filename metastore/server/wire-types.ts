@@ -13,6 +13,7 @@ import {
   type ServiceName,
   type ServiceSpec,
 } from '../../functions/common/etcd/descriptor.ts';
+import { NOTHING } from '../engine/key-range.ts';
 import { hasTooManyParts } from './txn-parts.ts';
 
 // It looks for it by itself in node_modules, which a bundle does not have, and would go on without: 64-bit numbers would be rounded.
@@ -26,8 +27,6 @@ interface Halves {
 }
 export type Int64 = number | Halves | null | undefined;
 export type Bytes = Uint8Array | readonly number[] | null | undefined;
-
-const NOTHING = Buffer.alloc(0);
 
 /** Empty bytes come as an empty array. */
 export const toBuffer = (bytes: Bytes): Buffer => (Buffer.isBuffer(bytes) ? bytes : NOTHING);
@@ -59,6 +58,23 @@ export interface Received {
   readonly isUnread?: true;
 }
 
+interface RangeMessage {
+  readonly kvs: readonly object[];
+}
+const KEYS_AT_ONCE = 256;
+
+/**
+ * The encoder notes a kilobyte of each key before it writes the first byte, so it gets some at a time, and its notes die young. Messages behind each
+ * other are read as one, with their lists joined.
+ */
+function encodeRange(type: protobuf.Type, { kvs, ...rest }: RangeMessage): Buffer {
+  const parts = [type.encode(rest).finish()];
+  for (let from = 0; from < kvs.length; from += KEYS_AT_ONCE) {
+    parts.push(type.encode({ kvs: kvs.slice(from, from + KEYS_AT_ONCE) }).finish());
+  }
+  return Buffer.concat(parts);
+}
+
 function methodDefinition(service: ServiceName, method: string, spec: MethodSpec): MethodDefinition<Received, object> {
   const request = messageType(spec.request);
   const response = messageType(spec.response);
@@ -72,6 +88,7 @@ function methodDefinition(service: ServiceName, method: string, spec: MethodSpec
         ? { message: {}, size: bytes.length, isUnread: true }
         : { message: request.decode(bytes), size: bytes.length },
     responseSerialize: (message) => {
+      if (method === 'Range') return encodeRange(response, message as RangeMessage);
       const encoded = response.encode(message).finish();
       return Buffer.from(encoded.buffer, encoded.byteOffset, encoded.byteLength);
     },

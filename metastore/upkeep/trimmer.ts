@@ -5,6 +5,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Storage } from '../storage/storage.ts';
 
+/** After each part, so many times as long as it took: the database has as much to do again when it purges, and clients come first. */
+const RESTS = 3;
+/** A part may have waited for a database that was away. */
+const LONGEST_REST_MS = 1_000;
+
 export class Trimmer {
   private readonly storage: Pick<Storage, 'trim'>;
   private readonly delayMs: number;
@@ -39,11 +44,19 @@ export class Trimmer {
       for (let met = 0; met < this.requested && !this.isClosed();) {
         met = this.requested;
         await sleep(this.delayMs, undefined, { ref: false });
-        while (!this.isClosed() && (await this.storage.trim()));
+        while (!this.isClosed() && (await this.part()));
       }
     } catch (error) {
       if (!this.isClosed()) this.onFault(error);
     }
+  }
+
+  /** Whether more is left. */
+  private async part(): Promise<boolean> {
+    const begun = performance.now();
+    const more = await this.storage.trim();
+    if (more) await sleep(Math.min(RESTS * (performance.now() - begun), LONGEST_REST_MS), undefined, { ref: false });
+    return more;
   }
 
   close(): void {

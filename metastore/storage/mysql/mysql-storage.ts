@@ -28,7 +28,7 @@ export interface MysqlOptions extends Omit<SessionOptions, 'setup'> {
 }
 
 /** Large enough to keep up with writes, small enough that nobody waits for it. */
-const TRIMMED_AT_ONCE = 1000;
+const TRIMMED_AT_ONCE = 500;
 
 export function mysqlStorage(options: MysqlOptions): Storage & { readonly connections: () => number } {
   const { address, idleMs } = options;

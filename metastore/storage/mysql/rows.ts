@@ -1,4 +1,5 @@
 /** Rows as the driver brings them (arrays; numbers above 2^53 as strings) into what the engine works with. */
+import { NOTHING } from '../../engine/key-range.ts';
 import type { Footprint } from '../../engine/footprint.ts';
 import type { KeyValue, Lease, StoredEvent } from '../../engine/model.ts';
 import type { WriteState } from '../../engine/write-state.ts';
@@ -6,8 +7,6 @@ import type { WriteState } from '../../engine/write-state.ts';
 export type Cell = number | string | Buffer | null | undefined;
 export type Row = readonly Cell[];
 export type Rows = readonly Row[];
-
-const NOTHING = Buffer.alloc(0);
 
 export const toNumber = (cell: Cell) => Number(cell ?? 0);
 export const toBytes = (cell: Cell): Buffer => (Buffer.isBuffer(cell) ? cell : NOTHING);
