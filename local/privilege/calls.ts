@@ -161,6 +161,8 @@ class Walk {
     // Without a declaration nobody knows whose it is; with one elsewhere (a Map's `get`) it is none of ours.
     const declarations = symbol?.declarations ?? [];
     if (declarations.length > 0 && !declarations.some((one) => this.#isOurs(one))) return;
+    // A list is no method, whatever it is called.
+    if (symbol !== undefined && this.#checker.isArrayType(this.#checker.getTypeOfSymbol(symbol))) return;
     this.#access(name);
   }
 
