@@ -20,10 +20,20 @@ export interface ChaosInput {
 export type RunTests = (pattern: string, atOnce: number) => Promise<Counts>;
 
 /**
- * They wait more than they compute, and each has its own cluster; some of them may be waiting for their turn with `demo`. More
- * would only make each of them slower.
+ * Files that harm the same whole cluster take turns (tests/chaos/demo.ts), so each such cluster has a lane of its own. Among the others they would
+ * keep workers waiting: jest begins with what took longest last time, and that is who waited.
  */
-const FILES_AT_ONCE = 6;
+const TAKING_TURNS = ['lose-quorum|replace-member|roles', 'dead-machine|dropped|restore'];
+/** Of those with quorums of their own. They wait more than they compute; more would only make each of them slower. */
+const FILES_AT_ONCE = { alone: 6, beside: 3 };
+
+function lanesOf({ form, only }: ChaosInput): Parameters<RunTests>[] {
+  if (only !== undefined || form === 'short') return [[only ?? 'tests/chaos/short/', FILES_AT_ONCE.alone]];
+  return [
+    ...TAKING_TURNS.map((files): Parameters<RunTests> => [`tests/chaos/(${files})[.]test`, 1]),
+    [`tests/chaos/(?!(${TAKING_TURNS.join('|')})[.]test)`, FILES_AT_ONCE.beside],
+  ];
+}
 
 /**
  * Idle functions of so many clusters took more memory (a hundred MB each, for five minutes) than everything else together. With 60 s a
@@ -31,11 +41,8 @@ const FILES_AT_ONCE = 6;
  */
 const WARM_SECONDS = '180';
 
-export async function chaos(
-  settings: LocalSettings,
-  { form, times, only }: ChaosInput,
-  run: RunTests,
-): Promise<Counts> {
+export async function chaos(settings: LocalSettings, input: ChaosInput, run: RunTests): Promise<Counts> {
+  const { times } = input;
   let passed = 0;
   let failed = 0;
   // What another command left running may be of another version.
@@ -44,7 +51,8 @@ export async function chaos(
     await bringUpStack(settings, { LAMBDA_WARM_TTL_SECONDS: WARM_SECONDS });
     for (let pass = 1; pass <= times; pass += 1) {
       const started = performance.now();
-      const counts = await run(only ?? (form === 'short' ? 'tests/chaos/short/' : 'tests/chaos/'), FILES_AT_ONCE);
+      const lanes = await Promise.all(lanesOf(input).map((lane) => run(...lane)));
+      const counts = lanes.reduce((a, b) => ({ passed: a.passed + b.passed, failed: a.failed + b.failed }));
       passed += counts.passed;
       failed += counts.failed;
       const seconds = Math.round((performance.now() - started) / 1_000);

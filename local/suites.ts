@@ -2,6 +2,7 @@
  * `npm test`: all kinds of tests, in the order of what they need running; `npm test <suite>` runs one. Each suite is a
  * test runner of its own; here they are started, counted and closed with one line.
  */
+import { hash } from 'node:crypto';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -69,7 +70,8 @@ async function runJest(
   { share, only }: Partial<Pick<Options, 'share' | 'only'>> = {},
   env: Readonly<Record<string, string>> = {},
 ): Promise<Counts> {
-  const report = reportFile(settings, `${project}.json`);
+  // Several runs of one project may go on side by side.
+  const report = reportFile(settings, `${project}-${hash('sha256', options.join()).slice(0, 8)}.json`);
   await execa('jest', ['--selectProjects', project, '--json', `--outputFile=${report}`, ...options], {
     cwd: settings.root,
     reject: false,
