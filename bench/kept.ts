@@ -14,6 +14,7 @@ export const BENCHMARKS = [
   'day',
   'control-plane',
   'metastore',
+  'people',
 ] as const;
 
 export type BenchmarkName = (typeof BENCHMARKS)[number];

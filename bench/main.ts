@@ -16,6 +16,7 @@ import { BENCHMARKS, resultsFolder, type BenchmarkName } from './kept.ts';
 import { describeMachine } from './machine.ts';
 import type { Measurement } from './measurement.ts';
 import { metastore } from './metastore/metastore.ts';
+import { people } from './people/people.ts';
 import { quorum } from './quorum/quorum.ts';
 import { resultTable, writeResult } from './report.ts';
 import { sleep } from './sleep/sleep.ts';
@@ -33,7 +34,7 @@ export interface BenchmarkInput {
 export type Benchmark = (input: BenchmarkInput) => Promise<Measurement[]>;
 
 const WORK: Readonly<Record<BenchmarkName, Benchmark>> = {
-  ...{ create, archive, quorum, wake, sleep, idle, day, metastore },
+  ...{ create, archive, quorum, wake, sleep, idle, day, metastore, people },
   'control-plane': controlPlane,
 };
 const MOST_RUNS = 100;

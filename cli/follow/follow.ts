@@ -19,7 +19,7 @@ const SELDOM = 5;
 /** From the start of a delete until its cluster tells of it. */
 const NOTED_MS = 60_000;
 
-type Waiting = Pick<Context, 'api' | 'progress' | 'clock' | 'lookMs'>;
+type Waiting = Pick<Context, 'api' | 'progress' | 'clock' | 'lookMs' | 'interactive'>;
 
 export function clusterPath(name: string): string {
   if (CLUSTER_NAME_PATTERN.test(name)) return `/clusters/${name}`;
@@ -42,9 +42,26 @@ export async function followCluster(waiting: Waiting, name: string, goal: Goal):
       const { code, reason, advice } = judgement;
       throw new CommandError('failed', code, reason, { advice });
     }
-    progress.show(`${name} is ${phase}`, [waited, howFar(answer.view)].filter((text) => text !== '').join(': '));
+    const steps = waiting.interactive ? await stepsUnderWay(api, answer.view) : '';
+    progress.show(
+      `${name} is ${phase}`,
+      [waited, steps || howFar(answer.view)].filter((text) => text !== '').join(': '),
+    );
     return undefined;
   });
+}
+
+export const executionPath = (cluster: string, name: string) =>
+  `${clusterPath(cluster)}/executions/${encodeURIComponent(name)}`;
+
+/** Empty where they cannot be had: whoever waits, waits all the same. */
+async function stepsUnderWay(api: Waiting['api'], { name, operation }: Cluster): Promise<string> {
+  if (operation === undefined) return '';
+  const call = { method: 'GET', path: executionPath(name, operation), query: { steps: 'true' }, once: true } as const;
+  const answer = await api.ask(call, executionSchema).catch(() => undefined);
+  return currentSteps(answer?.view.steps ?? [])
+    .map((step) => step.name)
+    .join(', ');
 }
 
 /**
@@ -87,7 +104,7 @@ export async function followExecution(
 ): Promise<Answer<Execution>> {
   const { api, progress } = waiting;
   const { name, kind } = first.view;
-  const path = `${clusterPath(cluster)}/executions/${encodeURIComponent(name)}`;
+  const path = executionPath(cluster, name);
   const call = { method: 'GET', path, query: { steps: wanted && 'true' }, once: true } as const;
   let known: Answer<Execution> | undefined = first;
   return untilEnd(waiting, `redkite operation show ${name} --watch`, async (waited) => {

@@ -4,7 +4,7 @@ import { executionSchema, operationsSchema, type Execution } from '../answers.ts
 import type { Answer } from '../api.ts';
 import type { Context, Outcome } from '../context.ts';
 import { usageError } from '../errors.ts';
-import { clusterPath, followExecution } from '../follow/follow.ts';
+import { clusterPath, executionPath, followExecution } from '../follow/follow.ts';
 import { operationTable } from '../text/operation.ts';
 import { stepTable } from '../text/steps.ts';
 import { facts } from '../text/table.ts';
@@ -45,7 +45,7 @@ export async function showOperation(
       'Name it with --cluster. All names are in: redkite operation list <cluster>',
     );
   }
-  const path = `${clusterPath(cluster)}/executions/${encodeURIComponent(execution)}`;
+  const path = executionPath(cluster, execution);
   const found = await context.api.ask({ method: 'GET', path, query: { steps: 'true' } }, executionSchema);
   return shown(watch ? await followExecution(context, cluster, found, { steps: true }) : found, context.clock.now());
 }

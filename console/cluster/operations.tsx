@@ -1,6 +1,6 @@
 /** What was done with a cluster, whoever began it, the newest first. */
 import Button from '@cloudscape-design/components/button';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { lasted, operationWords, statusWords } from '../../cli/text/operation.ts';
 import { since } from '../../cli/text/quantities.ts';
 import { useAnswer } from '../api/answer.ts';
@@ -16,13 +16,24 @@ const FEW = 8;
 /** As many as the API tells at once. */
 const MOST = 100;
 
-export function Operations({ name, now }: { readonly name: string; readonly now: number }) {
+interface OperationsProps {
+  readonly name: string;
+  /** The execution that owns the cluster right now. */
+  readonly owner: string | undefined;
+  readonly now: number;
+}
+
+export function Operations({ name, owner, now }: OperationsProps) {
   const [limit, setLimit] = useState(FEW);
-  const { value, trouble } = useAnswer(
+  const { value, trouble, again } = useAnswer(
     `operations ${name} ${limit}`,
     () => listOperations(name, limit),
     (page, eager) => (eager || page?.operations.some(isRunning) ? BUSY_MS : QUIET_MS),
   );
+  // A sleep is over before a quiet list looks again.
+  useEffect(() => {
+    if (owner !== undefined) again();
+  }, [owner, again]);
   return (
     <section className="card inside" aria-labelledby="operations">
       <h2 id="operations">What was done with it</h2>

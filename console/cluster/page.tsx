@@ -67,7 +67,7 @@ function Shown({ cluster, now }: { readonly cluster: Cluster; readonly now: numb
             <Parts cluster={cluster} />
           </section>
           <Conditions cluster={cluster} now={now} />
-          <Operations name={cluster.name} now={now} />
+          <Operations name={cluster.name} owner={cluster.operation} now={now} />
         </div>
         <div>
           <Use cluster={cluster} now={now} />

@@ -131,7 +131,7 @@ export function Awake({ days }: Pick<Cost, 'days'>) {
           </g>
         ))}
       </svg>
-      <span className="detail">{`${hours.toFixed(0)} h in the last ${days.length} days`}</span>
+      <span className="detail">{`${hours.toFixed(0)} h awake in ${days.length} days`}</span>
     </span>
   );
 }

@@ -126,9 +126,10 @@ const SCRIPT = `
 /** By it the page's own policy allows this script and no other. */
 export const SCRIPT_HASH = `sha256-${createHash('sha256').update(SCRIPT).digest('base64')}`;
 
+/** In the colours of the web console (console/look/look.css). */
 const STYLE = `
-:root{color-scheme:light dark;--ink:#1f2328;--soft:#59636e;--line:#d1d9e0;--paper:#f6f8fa;--card:#fff;--kite:#b4452c}
-@media (prefers-color-scheme:dark){:root{--ink:#e6edf3;--soft:#9198a1;--line:#3d444d;--paper:#0d1117;--card:#151b23;--kite:#e8765a}}
+:root{color-scheme:light dark;--ink:#2a2420;--soft:#6a6058;--line:#e9e2da;--paper:#faf7f3;--card:#fff;--kite:#9c3a1f}
+@media (prefers-color-scheme:dark){:root{--ink:#f3eee8;--soft:#b0a69b;--line:#38322c;--paper:#151210;--card:#1e1a17;--kite:#f2a285}}
 *{box-sizing:border-box}
 body{margin:0;min-height:100vh;display:grid;place-items:center;padding:24px;background:var(--paper);color:var(--ink);font:16px/1.55 system-ui,-apple-system,"Segoe UI",Roboto,sans-serif}
 main{width:100%;max-width:34rem;background:var(--card);border:1px solid var(--line);border-radius:14px;padding:32px}

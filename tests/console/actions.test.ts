@@ -153,6 +153,24 @@ test('while a policy is typed, the last week is shown as it would have been', as
   expect([await numbers(), await page.locator('g.down rect').count(), changes()]).toEqual([[0, 0, 0], 0, []]);
 });
 
+test('from the list to a cluster that is put to sleep, with the keyboard alone', async () => {
+  api.play(script());
+  await open();
+  const press = async (target: ReturnType<typeof button>) => {
+    await target.waitFor();
+    for (let tabs = 0; (await target.and(page.locator(':focus')).count()) === 0; tabs += 1) {
+      expect(tabs).toBeLessThan(30);
+      await page.keyboard.press('Tab');
+    }
+    await page.keyboard.press('Enter');
+  };
+  await press(page.getByRole('link', { name: 'catalogue' }));
+  await press(button('Put to sleep'));
+  await press(dialog().getByRole('button', { name: 'Put to sleep' }));
+  await closed();
+  expect(changes().map(({ path }) => path)).toEqual(['/clusters/catalogue/actions/sleep']);
+});
+
 test('a dialog that was closed closes no other one when it has its answer', async () => {
   api.play(script());
   await open('#/clusters/catalogue');

@@ -173,12 +173,12 @@ test('when the command has ended, the page says so', async () => {
   });
 
   test.each<[string, string, string, BrowserContextOptions]>([
-    ['clusters', '', 'in the last 30 days', high(860)],
+    ['clusters', '', 'awake in 30 days', high(860)],
     ['cluster', '#/clusters/catalogue', 'so far', high(860)],
     ['waking', '#/clusters/recipes', 'AwaitServices', high(1400)],
     ['archives', '#/clusters/catalogue/archives', 'found whole', high(860)],
     ['deleted', '#/deleted', 'drafts', high(440)],
-    ['telephone', '', 'in the last 30 days', { viewport: { width: 360, height: 960 }, colorScheme: 'dark' }],
+    ['telephone', '', 'awake in 30 days', { viewport: { width: 360, height: 960 }, colorScheme: 'dark' }],
   ])('%s', async (name, path, text, options) => {
     await open(path, options);
     await main().getByText(text).first().waitFor({ state: 'attached' });

@@ -14,7 +14,7 @@ export function redkite(line: string) {
   return execa(BUNDLE, line.split(' '), {
     // Of several local modes on a machine it takes the one in whose folder it is.
     cwd: line.startsWith('local') ? tmpdir() : localSettings().stateDir,
-    env: { REDKITE_METADATA: 'aurora', NODE_OPTIONS: '' },
+    env: { REDKITE_METADATA: 'aurora', REDKITE_SIGN_IN: 'true', NODE_OPTIONS: '' },
   });
 }
 

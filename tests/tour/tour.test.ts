@@ -10,7 +10,7 @@ import { buildProgram } from '../../cli/program.ts';
 import { down } from '../../local/down.ts';
 import { GOALS, prove } from '../../local/demo/prove.ts';
 import { ensureImages, ensurePreviousMilvusImage } from '../../local/images/images.ts';
-import { deploy } from '../../local/stack/deploy.ts';
+import { deploy, describeStack } from '../../local/stack/deploy.ts';
 import { refusedBy } from '../../local/stack/refusals.ts';
 import { entryOf } from '../../local/up.ts';
 import { Quorum } from '../chaos/quorum.ts';
@@ -29,7 +29,7 @@ beforeAll(async () => {
   // By itself local mode has one release alone.
   const milvusImage = await ensurePreviousMilvusImage(settings, quietly);
   const { etcd: etcdImage } = await ensureImages(settings, quietly);
-  await deploy({ ...settings, metadata: 'aurora' }, { milvusImage, etcdImage }, quietly);
+  await deploy({ ...settings, metadata: 'aurora', signIn: true }, { milvusImage, etcdImage }, quietly);
 }, FIRST_START_MS);
 afterAll(() => down(settings));
 
@@ -164,6 +164,7 @@ describe('the web console', () => {
   test('it is put to sleep, and a search wakes it', async () => {
     await button('Put to sleep').click();
     await confirm('Put to sleep');
+    await page.locator('.operations > .open', { hasText: 'shop-sleep-' }).waitFor();
     await is('Asleep');
     await look('asleep');
     expect(await search('shop')).toBe('found');
@@ -193,13 +194,31 @@ describe('the web console', () => {
   });
 
   test.each([
-    ['clusters', '#/', 'in the last 30 days'],
+    ['clusters', '#/', 'awake in 30 days'],
     ['archives', '#/clusters/shop/archives', 'found whole'],
     ['deleted', '#/deleted', 'staging'],
   ])('the page of %s', async (name, path, text) => {
     await page.goto(new URL(path, page.url()).href);
     await page.getByText(text).first().waitFor({ state: 'attached' });
     await look(name);
+  });
+
+  test('served by the deployment, an operator signs in, puts a cluster to sleep, and may create none', async () => {
+    await page.goto(`${(await describeStack(settings)).apiUrl}/console`, { waitUntil: 'commit' });
+    await page.getByRole('link', { name: 'ben' }).click();
+    expect(await button('Create cluster').isDisabled()).toBe(true);
+    await page.getByRole('link', { name: 'shop' }).click();
+    await button('Put to sleep').click();
+    await confirm('Put to sleep');
+    await page.getByText('Asked for by ben').waitFor();
+    await look('signed-in');
+  });
+
+  test('who opens a sleeping cluster sees it wake, and then what Milvus answers', async () => {
+    await page.goto(`http://127.0.0.1:${settings.ports.entryHttp}/v1/vector/collections`);
+    await page.getByRole('heading', { name: 'demo is waking up' }).waitFor();
+    await look('waiting');
+    await page.getByText('"digits"').waitFor();
   });
 });
 

@@ -3,7 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { clusterListSchema } from '../../../functions/common/http/cluster-view.ts';
-import { aCluster, NO_ANSWER, ok, problem, resting, startApi, type FakeApi, type Reply } from './api.ts';
+import { NOW } from '../../fixtures/clusters.ts';
+import { aCluster, anExecution, NO_ANSWER, ok, problem, resting, startApi, type FakeApi, type Reply } from './api.ts';
 import { redkite, useAwsEnvironment } from './command.ts';
 
 let api: FakeApi;
@@ -255,6 +256,18 @@ describe('show', () => {
     });
     const lines = err.split('\r\u001B[K').slice(1);
     expect(lines).toEqual(['demo is creating, 0 s: 0 of 5', 'demo is creating, 2 s: 0 of 5', '']);
+  });
+
+  test('and names the step that is under way, where the deployment tells it', async () => {
+    const step = { name: 'AwaitRoles', machine: 'start-compute', depth: 0, startedAt: NOW.toISOString(), retries: 0 };
+    api.play({
+      'GET /clusters/demo': [ok(aCluster()), ok(aCluster()), ok(resting('awake'))],
+      'GET /clusters/demo/executions/demo-create-1': [
+        ok(anExecution({ status: 'RUNNING', steps: [{ ...step, status: 'RUNNING' }] })),
+      ],
+    });
+    const { err } = await redkite(['cluster', 'show', 'demo', '--watch', '--api-url', api.url], { interactive: true });
+    expect(err).toContain('demo is creating, 0 s: AwaitRoles');
   });
 
   test('a name that there is not', async () => {
