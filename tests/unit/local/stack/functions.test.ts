@@ -1,5 +1,5 @@
 /** Functions as they are deployed: what is in their code, and what it does in a Node that has nothing else. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type IncomingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -22,7 +22,6 @@ process.stdout.write(JSON.stringify({ answer, undici }), () => process.exit());
 
 let folder: string;
 const fileOf = (name: keyof typeof HANDLERS) => join(folder, name, `${HANDLERS[name]}.mjs`);
-const partsOf = new Map<string, readonly string[]>();
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'redkite-functions-'));
@@ -35,13 +34,6 @@ beforeAll(async () => {
     for (const [path, code] of Object.entries(unzipSync(content))) {
       mkdirSync(dirname(join(folder, name, path)), { recursive: true });
       writeFileSync(join(folder, name, path), code);
-      // Each part is headed by its file.
-      partsOf.set(
-        name,
-        Buffer.from(code)
-          .toString()
-          .match(/^ *\/\/ .*node_modules\/.*$/gm) ?? [],
-      );
     }
   }
 });
@@ -75,8 +67,13 @@ test('a function signs with the keys of its role, and loads no other client of H
   }
 });
 
-test.each(Object.keys(HANDLERS))('%s brings no other ways to find keys, and nothing to read .proto files', (name) => {
-  const parts = partsOf.get(name) ?? [];
-  expect(parts).not.toEqual([]);
-  expect(parts.filter((part) => /credential-provider|proto-loader/.test(part))).toEqual([]);
+/** Comments do not outlive bundling, so a package is known by a word of its code. */
+describe.each([
+  ['@aws-sdk/credential-provider-node/dist-es/defaultProvider.js', 'defaultProvider::fromIni'],
+  ['@grpc/proto-loader/build/src/index.js', 'loadFileDescriptorSetFromBuffer'],
+])('%s', (file, word) => {
+  test.each(['stopMember', 'retireSession'] as const)('is not in %s', (name) => {
+    expect(readFileSync(join('node_modules', file), 'utf8')).toContain(word);
+    expect(readFileSync(fileOf(name), 'utf8').includes(word)).toBe(false);
+  });
 });
