@@ -14,6 +14,7 @@ const search = (metric, statistic, dimensions) => [
   ],
 ];
 const ofClusters = (metric) => search(metric, 'Maximum', 'service,Cluster');
+const sumOfClusters = (metric) => search(metric, 'Sum', 'service,Cluster');
 const fleet = (metric, label) => [NAMESPACE, metric, 'service', 'redkite', { label }];
 const states = (metric, machine, label) => ['AWS/States', metric, 'StateMachineArn', machine, { label }];
 const lambda = (metric, name, label) => ['AWS/Lambda', metric, 'FunctionName', name, { label }];
@@ -49,6 +50,12 @@ const ROWS = [
     ),
     graph('Seconds that operations took', search('PhaseSeconds', 'Maximum', 'service,Phase'), { stat: 'Maximum' }),
     graph('Operations that failed', search('PhaseFailed', 'Sum', 'service,Phase')),
+  ],
+  [
+    graph('Requests that Milvus answered', sumOfClusters('Requests')),
+    graph('Of them failed', sumOfClusters('RequestsFailed')),
+    graph('Searches and queries, mean (ms)', ofClusters('SearchMilliseconds'), { stat: 'Maximum' }),
+    graph('Rows inserted', sumOfClusters('RowsInserted')),
   ],
   [
     graph('Healthy etcd members', ofClusters('MembersHealthy'), { stat: 'Minimum', yAxis: { left: { min: 0 } } }),

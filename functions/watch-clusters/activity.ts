@@ -19,6 +19,7 @@ export interface ActivityDeps {
   /** Of one look at one task. */
   readonly lookTimeoutMs: number;
   readonly observeWork: WatchIdleDeps['observeWork'];
+  readonly publish: WatchIdleDeps['publish'];
   readonly isFlushed: LogDeps['isFlushed'];
   readonly clock: Pick<Clock, 'now'>;
 }
@@ -51,7 +52,7 @@ export async function watchActivity(deps: ActivityDeps, clusters: readonly strin
 
 /** Why it is to fall asleep; undefined when it stays awake. Until it does, each minute asks again. */
 async function lookAt(
-  { registry, lookTimeoutMs, observeWork, isFlushed, clock }: ActivityDeps,
+  { registry, lookTimeoutMs, observeWork, publish, isFlushed, clock }: ActivityDeps,
   name: string,
 ): Promise<string | undefined> {
   const { record, tasks, items } = await loadCluster(registry, name);
@@ -59,7 +60,7 @@ async function lookAt(
   if (record?.phase !== 'awake' || !isWatched(record)) return undefined;
   try {
     const decision = await watchIdle(
-      { registry, timeoutMs: lookTimeoutMs, observeWork, clock: () => new Date(clock.now()) },
+      { registry, timeoutMs: lookTimeoutMs, observeWork, publish, clock: () => new Date(clock.now()) },
       { record, tasks, items },
     );
     if (decision.action === 'stay-awake') {

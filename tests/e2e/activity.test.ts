@@ -15,6 +15,7 @@ import { DataType, type MilvusClient } from '@zilliz/milvus2-sdk-node';
 import { addressesOf, observeWork } from '../../functions/common/idle/observe.ts';
 import { servingGroups, watchIdle } from '../../functions/common/idle/watch.ts';
 import { loadCluster, type RegistryTable } from '../../functions/common/registry/registry.ts';
+import type { Measurements } from '../../functions/common/lambda/metrics.ts';
 import { systemClock } from '../../functions/common/lambda/polling.ts';
 import { sharedPort } from '../../functions/common/releases/ports.ts';
 import type { Look } from '../../functions/observe-activity/decide.ts';
@@ -78,10 +79,14 @@ async function cluster() {
   return { record, tasks, items, groups: servingGroups(record, tasks) };
 }
 
+/** Of the last look that had something to say. */
+let published: Measurements<'cluster'> | undefined;
+const publish = (_: string, measured: Measurements<'cluster'>) => (published = measured);
+
 /** One look at the cluster's activity by a clock that is so many minutes ahead. */
 async function look(minutesFromNow = 0) {
   const clock = () => new Date(Date.now() + minutesFromNow * MINUTE_MS);
-  return watchIdle({ registry, timeoutMs: 5_000, observeWork, clock }, await cluster());
+  return watchIdle({ registry, timeoutMs: 5_000, observeWork, publish, clock }, await cluster());
 }
 
 /** A function as it is deployed. */
@@ -232,6 +237,21 @@ test.each([
   expect(await request()).toBeUndefined();
   expect(await lastLook('activity')).toEqual({ idle: false, reason: expect.stringContaining(`${name} (1)`) as string });
   expect(await look(31)).toMatchObject({ because: 'active', reason: expect.stringContaining(`${name} (1)`) as string });
+});
+
+test('what clients got is in the metrics, as Milvus has counted it', async () => {
+  await look();
+  const rows = [1, 2, 3].map((n) => ({ ...row, id: row.id + n }));
+  await client.insert({ collection_name: COLLECTION, data: rows });
+  await client.deleteEntities({ collection_name: COLLECTION, expr: `id in [${rows.map(({ id }) => id).join()}]` });
+  await client.search({ collection_name: COLLECTION, data: [vector], limit: 1 });
+  await client.query({ collection_name: COLLECTION, filter: 'no such field', limit: 1 });
+  await look();
+  const { SearchMilliseconds = NaN, ...counts } = published ?? {};
+  // Of one search the mean is its time.
+  const SlowSearches = Number(SearchMilliseconds > 1_024);
+  expect(counts).toEqual({ Requests: 4, RequestsFailed: 1, RowsInserted: 3, SlowSearches });
+  expect(SearchMilliseconds).toBeGreaterThan(0);
 });
 
 test('an import that runs is seen from its beginning to its end', async () => {

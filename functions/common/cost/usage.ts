@@ -25,7 +25,7 @@ export const ASSUMED_USAGE: Usage = { storedGib: 10, logMibPerHour: 20, watchSec
 export const EACH_MINUTE = { readUnits: 10, writeUnits: 3, puts: 1 } as const;
 
 /** CloudWatch metrics of an awake cluster, and of all together while one of them is awake (functions/common/lambda/metrics.ts). */
-export const METRICS = { cluster: 8, fleet: 10 } as const;
+export const METRICS = { cluster: 13, fleet: 10 } as const;
 
 /**
  * Metrics that the alarms look at, those of sums counted each, and dashboards (resources/alarms.yml, dashboard.yml): a

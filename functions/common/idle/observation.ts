@@ -2,6 +2,7 @@
 import type { RoleName } from '../releases/profiles.ts';
 import { type ActivitySource, countsAsActivity } from './activity-table.ts';
 import { parseMetrics } from './metrics.ts';
+import { readServed, SERVED_METRICS, type Served } from './served.ts';
 
 const STARTED_AT = 'process_start_time_seconds';
 
@@ -22,6 +23,8 @@ export interface InstanceCounters {
   readonly counted: Readonly<Record<string, RequestCount>>;
   /** Requests of any function, polls too, that have begun and not ended. */
   readonly inFlight: number;
+  /** Of proxies. */
+  readonly served?: Served;
 }
 
 /** Of several tasks, by `role@address`: what can be remembered of a look. */
@@ -42,7 +45,7 @@ export interface Observation {
 
 /** Throws where the page is not what Milvus gives: then activity cannot be seen. */
 export function readCounters(instance: string, source: ActivitySource, page: string): InstanceCounters {
-  const samples = parseMetrics(page, new Set([source.metric, STARTED_AT]));
+  const samples = parseMetrics(page, new Set([source.metric, STARTED_AT, ...SERVED_METRICS]));
   const startedAt = samples.find(({ name }) => name === STARTED_AT)?.value;
   if (startedAt === undefined || !Number.isFinite(startedAt)) throw new Error(`The page has no ${STARTED_AT}.`);
   const functions = new Map<string, { begun: number; ended: number }>();
@@ -62,6 +65,7 @@ export function readCounters(instance: string, source: ActivitySource, page: str
     startedAt,
     counted: Object.fromEntries([...functions].filter(([functionName]) => countsAsActivity(source, functionName))),
     inFlight: [...functions.values()].reduce((sum, count) => sum + pending(count), 0),
+    ...(source.role === 'proxy' ? { served: readServed(samples, (name) => countsAsActivity(source, name)) } : {}),
   };
 }
 

@@ -8,6 +8,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
 import { inFlightAtProxies, type InstanceCounters, type Observation } from './observation.ts';
+import { servedSchema } from './served.ts';
 import { noteUse, trafficSchema } from './traffic.ts';
 import { workReason, type Work } from './work.ts';
 
@@ -19,7 +20,10 @@ export const activityStateSchema = z.object({
   /** Grows with every write; two who look at the same time do not overwrite each other. */
   revision: z.int(),
   /** By `role@address`. */
-  instances: z.record(z.string(), z.object({ startedAt: z.number(), counted: countsSchema })),
+  instances: z.record(
+    z.string(),
+    z.object({ startedAt: z.number(), counted: countsSchema, served: servedSchema.optional() }),
+  ),
   /** Ids of tasks that are known, stopped ones too: one may come and go between two looks. */
   tasks: z.array(z.string()).default([]),
   /** Known as of this look, ISO 8601: it happened then or a little before. */
@@ -104,8 +108,13 @@ function replaced(known: ActivityState, next: ActivityState): ActivityState {
   return isDeepStrictEqual(known, next) ? known : { ...next, revision: known.revision + 1 };
 }
 
-function remember({ instance, startedAt, counted }: InstanceCounters): [string, ActivityState['instances'][string]] {
-  return [instance, { startedAt, counted: { ...counted } }];
+function remember({
+  instance,
+  startedAt,
+  counted,
+  served,
+}: InstanceCounters): [string, ActivityState['instances'][string]] {
+  return [instance, { startedAt, counted: { ...counted }, ...(served === undefined ? {} : { served }) }];
 }
 
 /**

@@ -7,6 +7,7 @@ import { awakeSinceOf, type ClusterRecord } from '../cluster/record.ts';
 import { isServing, type TaskObservation } from '../cluster/tasks.ts';
 import { LOG_EVENTS } from '../lambda/events.ts';
 import { logger } from '../lambda/logger.ts';
+import type { Measurements } from '../lambda/metrics.ts';
 import { activityStateIn, putActivityState } from '../registry/activity-state.ts';
 import type { PartitionItems, RegistryTable } from '../registry/registry.ts';
 import { releaseProfile } from '../releases/profiles.ts';
@@ -14,6 +15,7 @@ import { ACTIVITY_SOURCES } from './activity-table.ts';
 import { decideIdle, type IdleDecision } from './decide.ts';
 import { observeCounters, type AddressedGroup, type ObserveOptions, type observeWork } from './observe.ts';
 import { idlePolicyOf } from './policy.ts';
+import { measureServed } from './served.ts';
 import { noteObservation, noteWork, type ActivityState } from './state.ts';
 import { judgeWork } from './work.ts';
 
@@ -21,6 +23,7 @@ export interface WatchIdleDeps {
   readonly registry: RegistryTable;
   readonly timeoutMs: number;
   readonly observeWork: typeof observeWork;
+  readonly publish: (cluster: string, measured: Measurements<'cluster'>) => void;
   readonly clock: () => Date;
 }
 
@@ -35,7 +38,7 @@ export interface WatchedCluster {
 }
 
 export async function watchIdle(
-  { registry, timeoutMs, observeWork: lookForWork, clock }: WatchIdleDeps,
+  { registry, timeoutMs, observeWork: lookForWork, publish, clock }: WatchIdleDeps,
   { record, tasks, items }: WatchedCluster,
 ): Promise<IdleOutcome> {
   const { name: cluster, generation, spec } = record;
@@ -53,6 +56,9 @@ export async function watchIdle(
   const observation = { ...(await observeCounters(groups, options)), tasks: countingTasks(cluster, tasks) };
   const state = noteObservation(previous, observation, { generation, now: clock() });
   await remember(state, previous);
+  // Only by whoever has written down how far it is counted.
+  const served = measureServed(previous?.instances ?? {}, state.instances);
+  if (served !== undefined) publish(cluster, served);
   const decision = decideIdle({ state, awakeSince }, policy, clock());
   if (decision.action !== 'look') return decision;
   const work = judgeWork(await lookForWork(groups, options));

@@ -25,6 +25,13 @@ export const METRICS = {
     UnshippedSeconds: MetricUnit.Seconds,
     /** 1 or 0. */
     ShippingFailed: MetricUnit.Count,
+    /** From here on Milvus' own (common/idle/served.ts), in minutes in which it has answered somebody. */
+    Requests: MetricUnit.Count,
+    RequestsFailed: MetricUnit.Count,
+    RowsInserted: MetricUnit.Count,
+    /** The mean of searches and queries, and how many took more than a second. */
+    SearchMilliseconds: MetricUnit.Milliseconds,
+    SlowSearches: MetricUnit.Count,
   },
   /** Of all clusters of the stage together, each minute while one of them is not asleep: alarms cannot know names of clusters. */
   fleet: {

@@ -43,7 +43,7 @@ test('the default cluster, reckoned by hand', () => {
   expect(awake('etcd')).toBeCloseTo(3 * (0.25 * 0.04048 + 0.004445), 10);
   expect(awake('public addresses')).toBeCloseTo(10 * 0.005, 10);
   expect(awake('names') * HOURS_A_MONTH).toBeCloseTo(6 * 0.1, 10);
-  expect(awake('metrics') * HOURS_A_MONTH).toBeCloseTo(8 * 0.3, 10);
+  expect(awake('metrics') * HOURS_A_MONTH).toBeCloseTo(13 * 0.3, 10);
   const compute = tasks.reduce((sum, { part }) => sum + awake(part), 0);
   expect(compute).toBeCloseTo(4.5 * 0.04048 + 18 * 0.004445, 10);
 });

@@ -58,6 +58,7 @@ test('what has begun and not ended is in flight, polls too, but only activity co
     startedAt: 1.7e9,
     counted: { Search: { begun: 5, ended: 3 } },
     inFlight: 3,
+    served: expect.objectContaining({ requests: 3, failed: 1 }) as object,
   });
   expect(countedInFlight(seen.counted)).toBe('Search (2)');
 });

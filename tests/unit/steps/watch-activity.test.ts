@@ -24,6 +24,9 @@ let work: typeof observeWork = observeWork;
 let isFlushed: (proxy: string, time: string) => Promise<boolean>;
 let partition: Record<string, unknown>[] = [];
 
+let published: unknown[] = [];
+const publish = (...line: unknown[]) => published.push(line);
+
 const page = (name: string, functionName: string, count: number) =>
   ['total', 'success']
     .map((status) => `${name}{function_name="${functionName}",node_id="1",status="${status}"} ${count}\n`)
@@ -35,6 +38,7 @@ beforeEach(() => {
   work = observeWork;
   isFlushed = () => Promise.resolve(true);
   pages = 0;
+  published = [];
   cluster();
   dynamo.reset();
   dynamo.on(QueryCommand).callsFake(() => ({ Items: partition }));
@@ -72,7 +76,7 @@ function cluster(changes: Partial<ClusterRecord> = {}): void {
 
 const look = (minute: number, names = ['demo']) =>
   watchActivity(
-    { registry, lookTimeoutMs: 500, observeWork: work, isFlushed, clock: { now: () => AT + minute * 60_000 } },
+    { registry, lookTimeoutMs: 500, observeWork: work, publish, isFlushed, clock: { now: () => AT + minute * 60_000 } },
     names,
   );
 const remembered = () => partition.find(({ sk }) => sk === 'activity')?.['value'] as ActivityState;
@@ -95,6 +99,17 @@ test('a search is remembered with the minute in which it was seen', async () => 
     at: new Date(AT + 17 * 60_000).toISOString(),
     what: 'Search (1) at proxy@127.0.0.1',
   });
+});
+
+test('each request is in the metrics once, and a minute without any writes none', async () => {
+  await look(0);
+  await look(1);
+  searches = 7;
+  await look(2);
+  expect(published).toMatchObject([
+    ['demo', { Requests: 5 }],
+    ['demo', { Requests: 2 }],
+  ]);
 });
 
 test('work that cannot be seen keeps it awake, and is remembered once', async () => {
