@@ -170,7 +170,6 @@ custom:
     TASK_SECURITY_GROUP: !GetAtt TaskSecurityGroup.GroupId
     ASSIGN_PUBLIC_IP: ${file(resources/choices.cjs):assignPublicIp}
     TASK_EXECUTION_ROLE_ARN: !GetAtt TaskExecutionRole.Arn
-    TASK_LOG_GROUP: !Ref TaskLogGroup
     CPU_ARCHITECTURE: ${file(resources/choices.cjs):cpuArchitecture}
   # What the costs of a cluster depend on. Brokers as resources/messages.yml has them.
   costs: &costs
@@ -720,6 +719,7 @@ resources:
   - ${file(resources/metadata/${file(resources/choices.cjs):metadataParts}.yml)}
   - ${file(resources/metadata/${file(resources/choices.cjs):metadataPermission}.yml)}
   - ${file(resources/compute.yml)}
+  - ${file(resources/logs.yml)}
   - ${file(resources/discovery.yml)}
   - ${file(resources/entry.yml)}
   - ${file(resources/registry.yml)}

@@ -167,7 +167,7 @@ const ADVICE: Readonly<Record<string, string>> = {
   cluster_not_found: 'See which there are: redkite cluster list; with --deleted, which can come back',
   archive_not_found: 'See which there are: redkite archive list <cluster>',
   unavailable: 'Run the same command again in a minute.',
-  internal: 'Run the same command again; if that does not help, the log group of the function tells why.',
+  internal: 'Run the same command again; if that does not help, the log group of the functions tells why.',
 };
 
 function notUnderstood({ method, path }: Pick<ApiCall, 'method' | 'path'>, what: string): CommandError {

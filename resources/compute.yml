@@ -6,26 +6,6 @@ Resources:
       ClusterName: redkite-${sls:stage}
       # Without a strategy of its own a service takes neither: FARGATE_SPOT only where `spotRoles` names it.
       CapacityProviders: [FARGATE, FARGATE_SPOT]
-  TaskLogGroup:
-    Type: AWS::Logs::LogGroup
-    Properties:
-      LogGroupName: /redkite/${sls:stage}/tasks
-      RetentionInDays: '${param:logDays}'
-      # Each Milvus role writes the password of Kafka into its log when it starts ("init kafka Config"), whatever its level is. Who reads the
-      # log sees it masked; AWS asks for both statements, about the same data.
-      DataProtectionPolicy:
-        Name: redkite-${sls:stage}-tasks
-        Version: '2021-06-01'
-        Configuration:
-          # A colon is not allowed there.
-          CustomDataIdentifier: [{ Name: KafkaPassword, Regex: 'sasl\.password.[^ ]+' }]
-        Statement:
-          - Sid: find
-            DataIdentifier: [KafkaPassword]
-            Operation: { Audit: { FindingsDestination: {} } }
-          - Sid: mask
-            DataIdentifier: [KafkaPassword]
-            Operation: { Deidentify: { MaskConfig: {} } }
   TaskExecutionRole:
     Type: AWS::IAM::Role
     Properties:
@@ -39,7 +19,15 @@ Resources:
             Statement:
               - Effect: Allow
                 Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !GetAtt TaskLogGroup.Arn
+                Resource:
+                  - !GetAtt MetadataLogGroup.Arn
+                  - !GetAtt RootcoordLogGroup.Arn
+                  - !GetAtt DatacoordLogGroup.Arn
+                  - !GetAtt QuerycoordLogGroup.Arn
+                  - !GetAtt QuerynodeLogGroup.Arn
+                  - !GetAtt DatanodeLogGroup.Arn
+                  - !GetAtt IndexnodeLogGroup.Arn
+                  - !GetAtt ProxyLogGroup.Arn
               - Effect: Allow
                 Action: secretsmanager:GetSecretValue
                 # Of both Kafka users: ECS may replace a task that was started before `messagesUser` named the other one.

@@ -2,6 +2,7 @@
 // certificate, a VPC, an MSK, a bucket) before anything is deployed; and puts the latter in the place of what it would make. Before a
 // deployment is removed it looks whether clusters stand in it.
 const { problems } = require('./parameters.cjs');
+const { withOneFunctionLog } = require('./function-log.cjs');
 const { give, givenBy } = require('./given/give.cjs');
 const { judge, kept } = require('./given/judge.cjs');
 const { withConsoleRoutes } = require('./sign-in/routes.cjs');
@@ -70,7 +71,8 @@ module.exports = class Deployment {
       // The framework has put resources/ in by then, and has not written the template yet.
       'after:aws:package:finalize:mergeCustomProviderResources': () => {
         const provider = serverless.service.provider;
-        const template = withConsoleRoutes(give(provider.compiledCloudFormationTemplate, givenBy(values)));
+        const given = give(provider.compiledCloudFormationTemplate, givenBy(values));
+        const template = withOneFunctionLog(withConsoleRoutes(given));
         provider.compiledCloudFormationTemplate = {
           ...template,
           Metadata: { ...template.Metadata, Redkite: kept(values) },

@@ -12,10 +12,12 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
+              - &logs
+                Effect: Allow
                 Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-acceptCluster:*'
-              - Effect: Allow
+                Resource: !GetAtt FunctionLogGroup.Arn
+              - &traces
+                Effect: Allow
                 Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
                 Resource: '*'
               - Effect: Allow
@@ -36,12 +38,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-cloneCluster:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:PutItem, dynamodb:Query]
                 Resource: !GetAtt Registry.Arn
@@ -67,12 +65,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-listClusters:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: dynamodb:GetItem
                 Resource: !GetAtt Registry.Arn
@@ -88,12 +82,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-showCluster:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: dynamodb:GetItem
                 Resource: !GetAtt Registry.Arn
@@ -106,12 +96,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-serveConsole:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
   HoldRequestRole:
     Type: AWS::IAM::Role
     Properties:
@@ -121,12 +107,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-holdRequest:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:Query, dynamodb:UpdateItem]
                 Resource: !GetAtt Registry.Arn
@@ -148,12 +130,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-relayRequest:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action:
                   [
@@ -177,12 +155,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-listArchives:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: dynamodb:GetItem
                 Resource: !GetAtt Registry.Arn
@@ -203,12 +177,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-showArchive:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: dynamodb:GetItem
                 Resource: !GetAtt Registry.Arn
@@ -228,12 +198,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-takeArchive:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: dynamodb:GetItem
                 Resource: !GetAtt Registry.Arn
@@ -253,12 +219,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-verifyArchive:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: dynamodb:GetItem
                 Resource: !GetAtt Registry.Arn
@@ -285,12 +247,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-compareArchives:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: dynamodb:GetItem
                 Resource: !GetAtt Registry.Arn
@@ -317,12 +275,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-restoreCluster:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: dynamodb:GetItem
                 Resource: !GetAtt Registry.Arn
@@ -342,12 +296,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-recoverCluster:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: dynamodb:GetItem
                 Resource: !GetAtt Registry.Arn
@@ -367,12 +317,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-deleteCluster:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: dynamodb:GetItem
                 Resource: !GetAtt Registry.Arn
@@ -388,12 +334,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-undeleteCluster:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:PutItem, dynamodb:Query]
                 Resource: !GetAtt Registry.Arn
@@ -409,12 +351,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-scaleCluster:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:UpdateItem]
                 Resource: !GetAtt Registry.Arn
@@ -437,12 +375,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-configureCluster:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:UpdateItem]
                 Resource: !GetAtt Registry.Arn
@@ -465,12 +399,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-upgradeCluster:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:UpdateItem]
                 Resource: !GetAtt Registry.Arn
@@ -493,12 +423,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-showExecution:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: dynamodb:Query
                 Resource: !GetAtt Registry.Arn
@@ -533,12 +459,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-listOperations:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:Query]
                 Resource: !GetAtt Registry.Arn
@@ -554,12 +476,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-keepOperation:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: dynamodb:PutItem
                 Resource: !GetAtt Registry.Arn
@@ -572,12 +490,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-examineArchives:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [s3:GetObject, s3:PutObject]
                 Resource: !Sub '${Objects.Arn}/metadata/*'
@@ -594,12 +508,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-planCluster:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: dynamodb:GetItem
                 Resource: !GetAtt Registry.Arn
@@ -621,12 +531,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-copyOrigin:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:UpdateItem]
                 Resource: !GetAtt Registry.Arn
@@ -646,12 +552,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-launchMembers:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:PutItem, dynamodb:UpdateItem]
                 Resource: !GetAtt Registry.Arn
@@ -698,12 +600,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-launchMember:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:PutItem, dynamodb:Query, dynamodb:UpdateItem]
                 Resource: !GetAtt Registry.Arn
@@ -735,12 +633,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-observeMembers:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:Query, dynamodb:PutItem, dynamodb:UpdateItem, dynamodb:DeleteItem]
                 Resource: !GetAtt Registry.Arn
@@ -760,12 +654,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-stopMember:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: ecs:StopTask
                 Resource: !Sub 'arn:${AWS::Partition}:ecs:${AWS::Region}:${AWS::AccountId}:task/redkite-${sls:stage}/*'
@@ -779,12 +669,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-finishReplacement:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:UpdateItem, dynamodb:DeleteItem]
                 Resource: !GetAtt Registry.Arn
@@ -823,12 +709,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-launchServices:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:PutItem]
                 Resource: !GetAtt Registry.Arn
@@ -853,12 +735,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-awaitTasks:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:Query, dynamodb:PutItem, dynamodb:DeleteItem]
                 Resource: !GetAtt Registry.Arn
@@ -881,12 +759,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-listAddresses:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: ecs:ListTasks
                 Resource: '*'
@@ -906,12 +780,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-openMetadata:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:Query, dynamodb:UpdateItem]
                 Resource: !GetAtt Registry.Arn
@@ -936,12 +806,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-prepareEntry:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:Query, dynamodb:UpdateItem]
                 Resource: !GetAtt Registry.Arn
@@ -976,12 +842,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-checkTargets:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: elasticloadbalancing:DescribeTargetHealth
                 Resource: '*'
@@ -994,12 +856,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-openEntry:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:UpdateItem]
                 Resource: !GetAtt Registry.Arn
@@ -1015,12 +873,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-finishOperation:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:UpdateItem]
                 Resource: !GetAtt Registry.Arn
@@ -1033,12 +887,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-reshapeRole:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:UpdateItem]
                 Resource: !GetAtt Registry.Arn
@@ -1070,12 +920,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-retireTasks:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: dynamodb:GetItem
                 Resource: !GetAtt Registry.Arn
@@ -1106,12 +952,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-drainNodes:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action:
                   [
@@ -1135,12 +977,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-closeEntry:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:UpdateItem]
                 Resource: !GetAtt Registry.Arn
@@ -1164,12 +1002,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-removeCompute:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: dynamodb:GetItem
                 Resource: !GetAtt Registry.Arn
@@ -1207,12 +1041,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-beginDelete:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:PutItem, dynamodb:UpdateItem]
                 Resource: !GetAtt Registry.Arn
@@ -1225,12 +1055,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-removeTraces:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:Query, dynamodb:DeleteItem]
                 Resource: !GetAtt Registry.Arn
@@ -1278,12 +1104,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-eraseData:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:UpdateItem]
                 Resource: !GetAtt Registry.Arn
@@ -1317,12 +1139,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-finishDelete:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:Query, dynamodb:PutItem, dynamodb:UpdateItem, dynamodb:DeleteItem]
                 Resource: !GetAtt Registry.Arn
@@ -1335,12 +1153,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-checkMessaging:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action:
                   [
@@ -1361,12 +1175,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-probeQuorum:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action:
                   [
@@ -1387,12 +1197,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-assessQuorum:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action:
                   [
@@ -1416,12 +1222,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-planUpgrade:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action:
                   [
@@ -1442,12 +1244,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-assessMaintenance:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action:
                   [
@@ -1471,12 +1269,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-maintainMembers:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action:
                   [
@@ -1500,12 +1294,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-finishMaintenance:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:PutItem, dynamodb:UpdateItem, dynamodb:DeleteItem]
                 Resource: !GetAtt Registry.Arn
@@ -1521,12 +1311,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-advanceQuorum:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action:
                   [
@@ -1550,12 +1336,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-probeCompute:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action:
                   [
@@ -1576,12 +1358,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-verifyCluster:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action:
                   [
@@ -1602,12 +1380,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-registerTask:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [sqs:ReceiveMessage, sqs:DeleteMessage, sqs:GetQueueAttributes]
                 Resource: !GetAtt TaskEvents.Arn
@@ -1655,12 +1429,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-retireSession:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action:
                   [
@@ -1684,12 +1454,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-startRequested:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:DescribeStream, dynamodb:GetRecords, dynamodb:GetShardIterator]
                 Resource: !GetAtt Registry.StreamArn
@@ -1729,12 +1495,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-settleExecution:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:UpdateItem, dynamodb:DeleteItem]
                 Resource: !GetAtt Registry.Arn
@@ -1758,12 +1520,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-warmFunctions:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: lambda:InvokeFunction
                 Resource:
@@ -1785,12 +1543,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-watchClusters:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action:
                   [
@@ -1824,12 +1578,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-sweepClusters:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:BatchGetItem, dynamodb:PutItem, dynamodb:DeleteItem]
                 Resource: !GetAtt Registry.Arn
@@ -1896,12 +1646,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-assessCluster:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:BatchGetItem, dynamodb:Query]
                 Resource: !GetAtt Registry.Arn
@@ -1939,12 +1685,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-archiveMetadata:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action:
                   [
@@ -1975,12 +1717,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-planRecovery:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action:
                   [
@@ -2008,12 +1746,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-restoreMetadata:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action:
                   [
@@ -2041,12 +1775,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-beginRecovery:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:UpdateItem, dynamodb:DeleteItem]
                 Resource: !GetAtt Registry.Arn
@@ -2059,12 +1789,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-stopCluster:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:UpdateItem]
                 Resource: !GetAtt Registry.Arn
@@ -2102,12 +1828,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-setIdlePolicy:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:UpdateItem]
                 Resource: !GetAtt Registry.Arn
@@ -2120,12 +1842,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-showCost:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: dynamodb:GetItem
                 Resource: !GetAtt Registry.Arn
@@ -2148,12 +1866,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-observeActivity:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action:
                   [
@@ -2177,12 +1891,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-actOnCluster:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:UpdateItem]
                 Resource: !GetAtt Registry.Arn
@@ -2198,12 +1908,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-beginSleep:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:Query, dynamodb:UpdateItem]
                 Resource: !GetAtt Registry.Arn
@@ -2216,12 +1922,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-divertRequests:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:UpdateItem]
                 Resource: !GetAtt Registry.Arn
@@ -2237,12 +1939,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-flushCluster:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action:
                   [
@@ -2266,12 +1964,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-stopCompute:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:UpdateItem]
                 Resource: !GetAtt Registry.Arn
@@ -2294,12 +1988,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-stopMembers:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:UpdateItem]
                 Resource: !GetAtt Registry.Arn
@@ -2339,12 +2029,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-beginWake:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:GetItem, dynamodb:UpdateItem]
                 Resource: !GetAtt Registry.Arn
@@ -2366,12 +2052,8 @@ Resources:
           PolicyDocument:
             Version: '2012-10-17'
             Statement:
-              - Effect: Allow
-                Action: [logs:CreateLogStream, logs:PutLogEvents]
-                Resource: !Sub 'arn:${AWS::Partition}:logs:${AWS::Region}:${AWS::AccountId}:log-group:/aws/lambda/${self:service}-${sls:stage}-announcePhase:*'
-              - Effect: Allow
-                Action: [xray:PutTraceSegments, xray:PutTelemetryRecords]
-                Resource: '*'
+              - *logs
+              - *traces
               - Effect: Allow
                 Action: [dynamodb:DescribeStream, dynamodb:GetRecords, dynamodb:GetShardIterator]
                 Resource: !GetAtt Registry.StreamArn

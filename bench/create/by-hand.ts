@@ -84,7 +84,6 @@ function plan(settings: LocalSettings, { images, brokers, user, bucket }: ByHand
     ecsCluster: NAME,
     network: {},
     executionRoleArn: NAME,
-    logGroup: NAME,
     region: settings.region,
     cpuArchitecture: 'X86_64' as const,
   };

@@ -46,7 +46,6 @@ export async function formByHand({ settings, dockerHost, image }: Engine): Promi
     ecsCluster: cluster,
     network: {},
     executionRoleArn: cluster,
-    logGroup: cluster,
     region: settings.region,
     cpuArchitecture: 'X86_64' as const,
   };

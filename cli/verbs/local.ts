@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
+import { LOGGED_PARTS, taskLogGroup } from '../../functions/common/cluster/names.ts';
 import { logFile, runningPid, startedDaemons } from '../../local/processes.ts';
 import { foldersOf, LOCAL_STAGE } from '../../local/settings.ts';
 import { clientConfig } from '../../local/stack/aws.ts';
@@ -63,8 +64,30 @@ const streamsSchema = z.object({
 });
 const eventsSchema = z.object({ events: z.array(z.object({ timestamp: z.number(), message: z.string() })) });
 
-/** The newest tasks of a cluster, some wakes back; who wants older lines wants another tool. */
-const MOST_STREAMS = 50;
+type Ask = <Schema extends z.ZodType>(name: string, body: object, schema: Schema) => Promise<z.output<Schema>>;
+interface Stream {
+  readonly logGroupName: string;
+  /** `<cluster>/<role>/<container>/<task>`. */
+  readonly logStreamName: string;
+}
+const roleOf = ({ logStreamName }: Stream) => logStreamName.split('/')[1] ?? '';
+
+/** Of one group, some wakes back; who wants older lines wants another tool. */
+const MOST_STREAMS = 15;
+
+/** Those of other clusters may be newer. */
+async function newestStreams(ask: Ask, logGroupName: string, cluster: string): Promise<Stream[]> {
+  const found: string[] = [];
+  let nextToken: string | undefined;
+  do {
+    const question = { logGroupName, orderBy: 'LastEventTime', descending: true, nextToken };
+    const page = await ask('DescribeLogStreams', question, streamsSchema);
+    const names = page.logStreams.map(({ logStreamName }) => logStreamName);
+    found.push(...names.filter((name) => name.startsWith(`${cluster}/`)));
+    ({ nextToken } = page);
+  } while (nextToken !== undefined && found.length < MOST_STREAMS);
+  return found.slice(0, MOST_STREAMS).map((logStreamName) => ({ logGroupName, logStreamName }));
+}
 
 /** The last `lines` of what the tasks of a cluster wrote, of all of them or of one role; also of those that have ended. */
 export async function localLogs(
@@ -86,34 +109,20 @@ export async function localLogs(
       },
     );
   }
-  const ask = <Schema extends z.ZodType>(name: string, body: object, schema: Schema) => {
-    const group = { logGroupName: `/redkite/${LOCAL_STAGE}/tasks` };
-    return askAws(
-      clientConfig(copy),
-      { service: 'logs', target: `Logs_20140328.${name}`, body: { ...group, ...body } },
-      schema,
-    );
-  };
-  // A stream is `<cluster>/<role>/<container>/<task>`; those of other clusters may be newer.
-  const ofCluster: string[] = [];
-  let nextToken: string | undefined;
-  do {
-    const question = { orderBy: 'LastEventTime', descending: true, nextToken };
-    const page = await ask('DescribeLogStreams', question, streamsSchema);
-    const names = page.logStreams.map(({ logStreamName }) => logStreamName);
-    ofCluster.push(...names.filter((name) => name.startsWith(`${cluster}/`)));
-    ({ nextToken } = page);
-  } while (nextToken !== undefined && ofCluster.length < MOST_STREAMS);
-  const streams = ofCluster.filter((name) => role === undefined || name.split('/')[1] === role);
+  const ask: Ask = (name, body, schema) =>
+    askAws(clientConfig(copy), { service: 'logs', target: `Logs_20140328.${name}`, body }, schema);
+  const groups = LOGGED_PARTS.map((part) => taskLogGroup(LOCAL_STAGE, part));
+  const ofCluster = (await forEach(groups, (group) => newestStreams(ask, group, cluster))).flat();
+  const streams = ofCluster.filter((stream) => role === undefined || roleOf(stream) === role);
   if (streams.length === 0) {
-    const roles = [...new Set(ofCluster.map((name) => name.split('/')[1]))].sort().join(', ');
+    const roles = [...new Set(ofCluster.map(roleOf))].sort().join(', ');
     throw new CommandError('missing', 'no_logs', `No ${role ?? 'task'} of ${cluster} has written anything.`, {
       advice: roles === '' ? 'See which clusters there are: redkite cluster list' : `There are logs of ${roles}.`,
     });
   }
-  const found = await forEach(streams, async (logStreamName) => {
-    const { events } = await ask('GetLogEvents', { logStreamName, limit: lines, startFromHead: false }, eventsSchema);
-    return events.map(({ timestamp, message }) => ({ timestamp, role: logStreamName.split('/')[1] ?? '', message }));
+  const found = await forEach(streams, async (stream) => {
+    const { events } = await ask('GetLogEvents', { ...stream, limit: lines, startFromHead: false }, eventsSchema);
+    return events.map(({ timestamp, message }) => ({ timestamp, role: roleOf(stream), message }));
   });
   const last = found
     .flat()

@@ -33,7 +33,7 @@ const ADVICE: Readonly<Record<string, string>> = {
   unknown_answer: 'The deployment is older or newer than this page: build both from what is deployed.',
   cluster_not_found:
     'It may have been deleted. The list of clusters has those that there are, and leads to those that can come back.',
-  internal: 'Try again; if that does not help, the log group of the function tells why.',
+  internal: 'Try again; if that does not help, the log group of the functions tells why.',
   conflict: 'Look at what it is now, then try again.',
   not_allowed: 'Whoever looks after the accounts can give you another role.',
 };

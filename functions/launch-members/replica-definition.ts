@@ -58,7 +58,7 @@ export function replicaTaskDefinition(
           { name: 'METASTORE_DATABASE_SECRET', value: metastore.databaseSecretArn },
         ],
         portMappings: [{ containerPort: ETCD.clientPort }],
-        logConfiguration: logConfiguration(placement, `${cluster}/${name}`),
+        logConfiguration: logConfiguration(placement, 'metadata', `${cluster}/${name}`),
         // Whoever waits for a commit is answered first, within the timeout of a request.
         stopTimeout: 10,
       },

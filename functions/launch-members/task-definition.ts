@@ -89,7 +89,7 @@ export function memberTaskDefinition(placement: Placement, member: MemberIdentit
         // itself in this one, and ends.
         environment: [{ name: 'ETCD_INITIAL_CLUSTER', value: 'untold=http://untold:2380' }, ...SLOW_REQUESTS],
         portMappings: [{ containerPort: ETCD.clientPort }, { containerPort: ETCD.peerPort }],
-        logConfiguration: logConfiguration(placement, `${member.cluster}/${name}`),
+        logConfiguration: logConfiguration(placement, 'metadata', `${member.cluster}/${name}`),
         // A member that stops has no data to save. Without a quorum it would look for somebody to lead for ten seconds.
         stopTimeout: 2,
       },

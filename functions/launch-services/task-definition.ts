@@ -118,7 +118,7 @@ export function roleTaskDefinition(placement: Placement, input: RoleInput): Regi
           ...(role.layer === 'access' ? [{ containerPort: profile.ports.client }] : []),
           { containerPort: profile.ports.management },
         ],
-        logConfiguration: logConfiguration(placement, `${spec.name}/${role.role}`),
+        logConfiguration: logConfiguration(placement, role.role, `${spec.name}/${role.role}`),
         // Measured: the coordinators, the proxy and the index node are gone within 1.3 s; the data node would take 21 s, and
         // the query node waits for as long as it may.
         stopTimeout: 5,

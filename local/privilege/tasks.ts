@@ -2,6 +2,7 @@
  * What is done under the roles of tasks, by programs whose code is not here to be walked: looked up in their sources, and written down.
  * Containers with etcd call nothing of AWS, and have no role.
  */
+import { LOGGED_PARTS } from '../../functions/common/cluster/names.ts';
 import type { Needs } from './compare.ts';
 
 interface TaskCall {
@@ -13,7 +14,7 @@ interface TaskCall {
 const BUCKET = ['Objects'];
 /** What the clusters' MINIO_ROOTPATH have in common (functions/common/catalog/layout.ts). */
 const OBJECTS = ['{Objects.Arn}/clusters/*'];
-const LOG = ['TaskLogGroup'];
+const LOG = LOGGED_PARTS.map((part) => `${part.charAt(0).toUpperCase()}${part.slice(1)}LogGroup`);
 
 /** By the role's logical id, then by the action. */
 const TASK_ROLES: Readonly<Record<string, Readonly<Record<string, TaskCall>>>> = {

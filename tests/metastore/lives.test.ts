@@ -32,7 +32,7 @@ import type { Database, Part } from './world/world.ts';
 const REPLICAS = 2;
 const PLACEMENT = {
   ...{ stage: 'test', ecsCluster: 'redkite-test', network: {}, executionRoleArn: 'arn:execution' },
-  ...{ logGroup: 'logs', region: 'eu-central-1', cpuArchitecture: 'X86_64' as const },
+  ...{ region: 'eu-central-1', cpuArchitecture: 'X86_64' as const },
 };
 const settings = await emulatorSettings('lives');
 const secrets = awsClient(settings, SecretsManagerClient);

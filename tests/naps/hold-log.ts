@@ -1,5 +1,6 @@
 /** What hold-request has answered, as its log says it: how many requests it held, and how often a client had to try again. */
 import { z } from 'zod';
+import { functionLogGroup } from '../../functions/common/cluster/names.ts';
 import { LOG_EVENTS } from '../../functions/common/lambda/events.ts';
 import type { LocalSettings } from '../../local/settings.ts';
 import { eventsSince } from './logs.ts';
@@ -20,7 +21,7 @@ export interface Held {
 
 /** Since then, in milliseconds of the epoch. */
 export async function heldSince(settings: LocalSettings, startTime: number): Promise<Held> {
-  const events = await eventsSince(settings, `/aws/lambda/redkite-${settings.stage}-holdRequest`, startTime);
+  const events = await eventsSince(settings, functionLogGroup(settings.stage), startTime);
   const lines = events.flatMap(({ message }) => message.split('\n').flatMap(parse));
   return {
     requests: lines.length,
@@ -30,7 +31,7 @@ export async function heldSince(settings: LocalSettings, startTime: number): Pro
 }
 
 function parse(line: string): z.output<typeof lineSchema>[] {
-  if (!line.startsWith('{')) return [];
+  if (!line.startsWith('{') || !line.includes(LOG_EVENTS.requestHeld)) return [];
   const { data } = lineSchema.safeParse(JSON.parse(line));
   return data === undefined ? [] : [data];
 }

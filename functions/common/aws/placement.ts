@@ -1,6 +1,6 @@
 /** Where tasks of a cluster run: the same for members and roles, given by the stack through the environment. */
 import type { NetworkConfiguration } from '@aws-sdk/client-ecs';
-import { taskFamily } from '../cluster/names.ts';
+import { taskFamily, taskLogGroup, type LoggedPart } from '../cluster/names.ts';
 import { listEnv, requiredEnv } from '../lambda/environment.ts';
 import { clusterTags } from './tags.ts';
 
@@ -9,7 +9,6 @@ export interface Placement {
   readonly ecsCluster: string;
   readonly network: NetworkConfiguration;
   readonly executionRoleArn: string;
-  readonly logGroup: string;
   readonly region: string;
   /** Of the processors, as ECS names it. */
   readonly cpuArchitecture: 'X86_64' | 'ARM64';
@@ -28,16 +27,15 @@ export function placementFromEnv(): Placement {
       },
     },
     executionRoleArn: requiredEnv('TASK_EXECUTION_ROLE_ARN'),
-    logGroup: requiredEnv('TASK_LOG_GROUP'),
     region: requiredEnv('AWS_REGION'),
     cpuArchitecture: requiredEnv('CPU_ARCHITECTURE') === 'ARM64' ? 'ARM64' : 'X86_64',
   };
 }
 
-export function logConfiguration({ logGroup, region }: Placement, prefix: string) {
+export function logConfiguration({ stage, region }: Placement, part: LoggedPart, prefix: string) {
   return {
     logDriver: 'awslogs' as const,
-    options: { 'awslogs-group': logGroup, 'awslogs-region': region, 'awslogs-stream-prefix': prefix },
+    options: { 'awslogs-group': taskLogGroup(stage, part), 'awslogs-region': region, 'awslogs-stream-prefix': prefix },
   };
 }
 

@@ -5,7 +5,7 @@
  * event that carries a name says by itself which cluster and which part it is about.
  */
 import { createHash } from 'node:crypto';
-import { ETCD, type RoleName } from '../releases/profiles.ts';
+import { ETCD, ROLE_NAMES, type RoleName } from '../releases/profiles.ts';
 
 /** Lower case letters, digits and inner hyphens; begins with a letter (it becomes a DNS label). */
 export const CLUSTER_NAME_PATTERN = /^[a-z](?:[a-z0-9-]{0,30}[a-z0-9])?$/;
@@ -125,6 +125,14 @@ export function memberStartedBy(cluster: string): string {
 export function taskFamily(stage: string, cluster: string, part: string): string {
   return `redkite-${stage}-${cluster}-${part}`;
 }
+
+/** Whose tasks share a log group, those of all clusters: a role of Milvus, or what keeps its metadata. */
+export type LoggedPart = RoleName | 'metadata';
+export const LOGGED_PARTS: readonly LoggedPart[] = ['metadata', ...ROLE_NAMES];
+
+/** resources/logs.yml makes them. */
+export const taskLogGroup = (stage: string, part: LoggedPart): string => `/redkite/${stage}/tasks/${part}`;
+export const functionLogGroup = (stage: string): string => `/redkite/${stage}/functions`;
 
 /** Cloud Map service names, relative to the private namespace. */
 export const memberHost = (cluster: string, ordinal: number) => `etcd-${ordinal}.${cluster}`;

@@ -6,6 +6,7 @@ import { CloudWatchClient, PutMetricAlarmCommand, SetAlarmStateCommand } from '@
 import { CreateStateMachineCommand, SFNClient, StartExecutionCommand } from '@aws-sdk/client-sfn';
 import * as z from 'zod';
 import { askAws } from '../../../cli/aws-json.ts';
+import { LOGGED_PARTS, taskLogGroup } from '../../../functions/common/cluster/names.ts';
 import { startEmulator, stopEmulator } from '../../../local/emulator/emulator.ts';
 import type { LocalSettings } from '../../../local/settings.ts';
 import { awsClient, clientConfig } from '../../../local/stack/aws.ts';
@@ -67,24 +68,20 @@ test('alarms and failed executions of the deployment are found, and no others', 
 });
 
 test('the last lines of a cluster are shown, of all its tasks or of one role', async () => {
-  const group = { logGroupName: '/redkite/local/tasks' };
   const ask = (name: string, body: object) =>
-    askAws(
-      clientConfig(settings),
-      { service: 'logs', target: `Logs_20140328.${name}`, body: { ...group, ...body } },
-      z.unknown(),
-    );
+    askAws(clientConfig(settings), { service: 'logs', target: `Logs_20140328.${name}`, body }, z.unknown());
   const now = Date.now();
-  await ask('CreateLogGroup', {});
-  for (const [logStreamName, ...messages] of [
-    ['demo/proxy/proxy/1', 'one', 'three'],
-    ['demo/etcd-0/etcd/2', 'two'],
-    ['demo-2/proxy/proxy/3', 'of another'],
+  for (const part of LOGGED_PARTS) await ask('CreateLogGroup', { logGroupName: taskLogGroup('local', part) });
+  for (const [part, logStreamName, ...messages] of [
+    ['proxy', 'demo/proxy/proxy/1', 'one', 'three'],
+    ['metadata', 'demo/etcd-0/etcd/2', 'two'],
+    ['proxy', 'demo-2/proxy/proxy/3', 'of another'],
   ] as const) {
-    await ask('CreateLogStream', { logStreamName });
+    const stream = { logGroupName: taskLogGroup('local', part), logStreamName };
+    await ask('CreateLogStream', stream);
     const timestamps = { one: 1, two: 2, three: 3, 'of another': 4 };
     const logEvents = messages.map((message) => ({ timestamp: now + timestamps[message], message }));
-    await ask('PutLogEvents', { logStreamName, logEvents });
+    await ask('PutLogEvents', { ...stream, logEvents });
   }
   const logs = async (...args: string[]) => (await redkite(['local', 'logs', ...args], around())).out;
   expect(await logs('demo')).toBe('proxy   one\netcd-0  two\nproxy   three\n');

@@ -30,7 +30,6 @@ const placement = {
   ecsCluster: 'redkite-dev',
   network: {},
   executionRoleArn: 'arn:execution',
-  logGroup: 'logs',
   region: 'eu-central-1',
   cpuArchitecture: 'X86_64' as const,
 };

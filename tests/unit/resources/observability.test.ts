@@ -1,6 +1,7 @@
 /** Alarms, dashboard and saved queries are held against what the functions write: a name that nobody writes is never alarmed of. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { functionLogGroup, LOGGED_PARTS, taskLogGroup } from '../../../functions/common/cluster/names.ts';
 import { LOG_EVENTS } from '../../../functions/common/lambda/events.ts';
 import {
   METRICS,
@@ -31,7 +32,7 @@ interface Line {
 const alarms = resourcesOf('alarms.yml')
   .filter(([, { Type }]) => Type === 'AWS::CloudWatch::Alarm')
   .map(([id, { Properties }]) => [id, Properties as unknown as Alarm] as const);
-const ids = new Set([...allResources().map(([id]) => id), ...functionIds('LambdaFunction'), 'HttpApi']);
+const ids = new Set([...allResources().map(([id]) => id), ...functionIds(), 'HttpApi']);
 
 function metricsOf({ Metrics, Namespace = '', MetricName = '', Dimensions }: Alarm): Metric[] {
   if (Metrics === undefined) return [{ Namespace, MetricName, ...(Dimensions === undefined ? {} : { Dimensions }) }];
@@ -184,9 +185,15 @@ test('a function that neither a machine nor the API calls has an alarm on its er
     .flatMap(([, alarm]) => metricsOf(alarm))
     .filter(({ Namespace, MetricName }) => Namespace === 'AWS/Lambda' && MetricName === 'Errors')
     .map(({ Dimensions }) => (Dimensions?.[0]?.Value as { Ref: string }).Ref);
-  const alone = functionIds('LambdaFunction').filter((id, nth) => !ofTheApi[nth] && !called.includes(`"${id}.Arn"`));
+  const alone = functionIds().filter((id, nth) => !ofTheApi[nth] && !called.includes(`"${id}.Arn"`));
   expect(alone.length).toBeGreaterThan(0);
   expect(alone.filter((id) => !watched.includes(id))).toEqual([]);
+});
+
+test('there is a log group for the functions and for each kind of task, by the names that the code has', () => {
+  const stage = '${sls:stage}';
+  const made = resourcesOf('logs.yml').map(([, { Properties }]) => Properties['LogGroupName']);
+  expect(made).toEqual([functionLogGroup(stage), ...LOGGED_PARTS.map((part) => taskLogGroup(stage, part))]);
 });
 
 describe('saved queries', () => {
@@ -197,7 +204,7 @@ describe('saved queries', () => {
     const [, asked = ''] = /event (?:=|in) (.*)/.exec(text) ?? [];
     for (const [, event = ''] of asked.matchAll(/"([^"]+)"/g)) expect([event, known.has(event)]).toEqual([event, true]);
     const groups = (properties['LogGroupNames'] as { Ref: string }[]).map(({ Ref }) => Ref);
-    expect(functionIds('LogGroup')).toEqual(expect.arrayContaining(groups));
+    expect([...ids]).toEqual(expect.arrayContaining(groups));
   });
 });
 

@@ -5,7 +5,9 @@ import { z } from 'zod';
 import packages from '../../../package.json' with { type: 'json' };
 import { VERBS } from '../../../functions/act-on-cluster/decide.ts';
 import { refusalOf, ROLES } from '../../../functions/common/access/roles.ts';
+import { taskLogGroup } from '../../../functions/common/cluster/names.ts';
 import { wildcard } from '../../../functions/common/http/wildcards.ts';
+import { ROLE_NAMES } from '../../../functions/common/releases/profiles.ts';
 import { grantsOf, idIn, idsOf, render, templateSchema } from '../../../local/privilege/template.ts';
 import { blocksOf, readDocument } from '../../fixtures/document.ts';
 import { allResources, apiRoutes, resourcesOf, ROOT } from './template.ts';
@@ -19,24 +21,31 @@ const everything = [
 const propertiesOf = (id: string): Readonly<Record<string, unknown>> =>
   everything.find(([known]) => known === id)?.[1].Properties ?? {};
 
-test('the password of Kafka that Milvus writes into its log is masked, and nothing beside it', () => {
-  const policySchema = z.object({
-    Configuration: z.object({ CustomDataIdentifier: z.array(z.object({ Name: z.string(), Regex: z.string() })) }),
-    Statement: z.array(z.object({ DataIdentifier: z.array(z.string()), Operation: z.record(z.string(), z.unknown()) })),
-  });
-  const { Configuration, Statement } = policySchema.parse(propertiesOf('TaskLogGroup')['DataProtectionPolicy']);
-  const [{ Name, Regex } = { Name: '', Regex: '' }] = Configuration.CustomDataIdentifier;
-  // As a role of 2.3.5 writes it.
-  const line =
-    '["init kafka Config "] [commonConfig="+map[sasl.password:aB3xyz sasl.username:milvus security.protocol:x]"]';
-  expect(new RegExp(Regex).exec(line)?.[0]).toBe('sasl.password:aB3xyz');
-  // All that AWS takes in one.
-  expect(Regex).toMatch(/^[\w#=@/;, ^$?[\]{}|\\*+.-]{1,200}$/);
-  expect(Statement.map(({ DataIdentifier, Operation }) => [DataIdentifier, Object.keys(Operation)])).toEqual([
-    [[Name], ['Audit']],
-    [[Name], ['Deidentify']],
-  ]);
-});
+test.each(ROLE_NAMES)(
+  'the password of Kafka that a %s writes into its log is masked, and nothing beside it',
+  (role) => {
+    const policySchema = z.object({
+      Configuration: z.object({ CustomDataIdentifier: z.array(z.object({ Name: z.string(), Regex: z.string() })) }),
+      Statement: z.array(
+        z.object({ DataIdentifier: z.array(z.string()), Operation: z.record(z.string(), z.unknown()) }),
+      ),
+    });
+    const name = taskLogGroup('${sls:stage}', role);
+    const group = resourcesOf('logs.yml').find(([, { Properties }]) => Properties['LogGroupName'] === name);
+    const { Configuration, Statement } = policySchema.parse(group?.[1].Properties['DataProtectionPolicy']);
+    const [{ Name, Regex } = { Name: '', Regex: '' }] = Configuration.CustomDataIdentifier;
+    // As a role of 2.3.5 writes it.
+    const line =
+      '["init kafka Config "] [commonConfig="+map[sasl.password:aB3xyz sasl.username:milvus security.protocol:x]"]';
+    expect(new RegExp(Regex).exec(line)?.[0]).toBe('sasl.password:aB3xyz');
+    // All that AWS takes in one.
+    expect(Regex).toMatch(/^[\w#=@/;, ^$?[\]{}|\\*+.-]{1,200}$/);
+    expect(Statement.map(({ DataIdentifier, Operation }) => [DataIdentifier, Object.keys(Operation)])).toEqual([
+      [[Name], ['Audit']],
+      [[Name], ['Deidentify']],
+    ]);
+  },
+);
 
 describe('the network', () => {
   const rules = everything.flatMap(([, { Type, Properties }]) =>

@@ -56,9 +56,9 @@ export function valueOf(variable: string): unknown {
 }
 
 /** Logical ids of what the framework makes of the functions in serverless.yml. */
-export function functionIds(suffix: 'LambdaFunction' | 'LogGroup'): string[] {
+export function functionIds(): string[] {
   const { functions } = readYaml('serverless.yml') as { functions: Record<string, unknown> };
-  return Object.keys(functions).map((name) => `${name.charAt(0).toUpperCase()}${name.slice(1)}${suffix}`);
+  return Object.keys(functions).map((name) => `${name.charAt(0).toUpperCase()}${name.slice(1)}LambdaFunction`);
 }
 
 export interface Route {

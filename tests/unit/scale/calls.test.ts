@@ -51,7 +51,7 @@ const client = new ECSClient(region);
 const namespace = { client: new ServiceDiscoveryClient(region), namespaceId: 'ns' };
 const placement = {
   ...{ stage: 'dev', ecsCluster: 'redkite-dev', network: {}, executionRoleArn: 'arn:execution' },
-  ...{ logGroup: 'logs', region: region.region, cpuArchitecture: 'X86_64' as const },
+  ...{ region: region.region, cpuArchitecture: 'X86_64' as const },
 };
 const entry = {
   ...{ elb: new ElasticLoadBalancingV2Client(region), stage: 'dev', vpcId: 'vpc' },

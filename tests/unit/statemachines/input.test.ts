@@ -19,7 +19,7 @@ const context = { functionName: 'step', awsRequestId: '1' } as unknown as Contex
 /** What the functions are configured with is not looked at before their input. */
 const CONFIGURED = [
   ...['REGISTRY_TABLE', 'MESSAGES_ARN', 'BUCKET', 'ECS_CLUSTER', 'SUBNETS', 'TASK_SECURITY_GROUP', 'ASSIGN_PUBLIC_IP'],
-  ...['TASK_EXECUTION_ROLE_ARN', 'TASK_LOG_GROUP', 'STAGE', 'AWS_REGION', 'NAMESPACE_ID', 'NAMESPACE_NAME'],
+  ...['TASK_EXECUTION_ROLE_ARN', 'STAGE', 'AWS_REGION', 'NAMESPACE_ID', 'NAMESPACE_NAME'],
   ...['ETCD_IMAGE', 'MILVUS_IMAGE', 'OBJECTS_ADDRESS', 'OBJECTS_PORT', 'OBJECTS_TLS', 'MESSAGES_SECRET_ARN'],
   ...['TASK_ROLE_ARN', 'CPU_ARCHITECTURE'],
 ];

@@ -30,7 +30,7 @@ const deps = {
   namespaceName: 'redkite.internal',
   placement: {
     ...{ stage: 'dev', ecsCluster: 'redkite-dev', network: {}, executionRoleArn: 'arn:execution' },
-    ...{ logGroup: 'logs', region: region.region, cpuArchitecture: 'X86_64' as const },
+    ...{ region: region.region, cpuArchitecture: 'X86_64' as const },
   },
   image: 'etcd:v3.6.16',
   now: () => new Date('2026-11-25T09:00:00Z'),

@@ -19,7 +19,7 @@ const client = new ECSClient({ region: 'eu-central-1' });
 const ecs = mockClient(client);
 const placement = {
   ...{ stage: 'dev', ecsCluster: 'redkite-dev', network: {}, executionRoleArn: 'arn:execution' },
-  ...{ logGroup: 'logs', region: 'eu-central-1', cpuArchitecture: 'X86_64' as const },
+  ...{ region: 'eu-central-1', cpuArchitecture: 'X86_64' as const },
 };
 const milvus = {
   ...{ image: 'milvus', namespaceName: 'n', bucket: 'b', messagesSecretArn: 'arn:s', taskRoleArn: 'arn:t' },

@@ -21,7 +21,7 @@ const deps = (spotRoles: string[]) => ({
   registry,
   ecs: new ECSClient(region),
   placement: {
-    ...{ stage: 'dev', ecsCluster: 'redkite-dev', network: {}, executionRoleArn: 'arn:execution', logGroup: 'logs' },
+    ...{ stage: 'dev', ecsCluster: 'redkite-dev', network: {}, executionRoleArn: 'arn:execution' },
     ...{ ...region, cpuArchitecture: 'X86_64' as const },
   },
   milvus: {

@@ -24,7 +24,6 @@ const placement = {
   ecsCluster: 'redkite-dev',
   network: {},
   executionRoleArn: 'arn:execution',
-  logGroup: '/redkite/dev/tasks',
   region: 'eu-central-1',
   cpuArchitecture: 'X86_64' as const,
 };

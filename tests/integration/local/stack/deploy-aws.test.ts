@@ -141,7 +141,7 @@ async function startProxy(messagesSecretArn: string): Promise<void> {
   if (role === undefined) throw new Error('There is no proxy.');
   const cluster = 'redkite-prod';
   const placement = {
-    ...{ stage: 'prod', ecsCluster: cluster, network: {}, executionRoleArn: 'arn:execution', logGroup: 'logs' },
+    ...{ stage: 'prod', ecsCluster: cluster, network: {}, executionRoleArn: 'arn:execution' },
     ...{ region: settings.region, cpuArchitecture: 'X86_64' as const },
   };
   const milvus = {

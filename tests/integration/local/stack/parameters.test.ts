@@ -211,7 +211,10 @@ test(
       ]);
     }
     const groups = ofType('AWS::Logs::LogGroup');
-    expect(groups.length).toBeGreaterThan(functions.length);
+    expect(new Set(functions.map(([, { Properties }]) => JSON.stringify(Properties?.['LoggingConfig'])))).toEqual(
+      new Set(['{"LogGroup":{"Ref":"FunctionLogGroup"}}']),
+    );
+    expect(groups.length).toBeLessThan(functions.length);
     for (const [id, { Properties }] of groups) expect([id, Properties?.['RetentionInDays']]).toEqual([id, 30]);
   },
   PACKAGED_MS,
