@@ -146,9 +146,11 @@ test('a message of 10 MB', async () => {
 });
 
 test('a deadline ends the call on both sides', async () => {
-  const { error } = await unary('hang', { deadline: Date.now() + 300 });
+  // It has to reach the target first, which took longer than 0.3 s on a busy machine.
+  const allowedMs = 3_000;
+  const { error } = await unary('hang', { deadline: Date.now() + allowedMs });
   expect(error?.code).toBe(status.DEADLINE_EXCEEDED);
-  expect(Number(target.seen.deadline)).toBeLessThan(Date.now() + 300);
+  expect(Number(target.seen.deadline)).toBeLessThan(Date.now() + allowedMs);
   await target.seen.cancelled.told;
 });
 

@@ -93,7 +93,8 @@ beforeAll(async () => {
   };
   mkdirSync(settings.stateDir);
   symlinkSync(join(product, 'node_modules'), join(root, 'node_modules'));
-  for (const file of ['package.json', 'package-lock.json', 'tsconfig.json', 'resources/definition.cjs']) {
+  const makers = ['resources/definition.cjs', 'resources/bundling.cjs'];
+  for (const file of ['package.json', 'package-lock.json', 'tsconfig.json', ...makers]) {
     cpSync(join(product, file), join(root, file));
   }
   write('serverless.yml', SERVICE);
