@@ -244,7 +244,8 @@ test('what clients got is in the metrics, as Milvus has counted it', async () =>
   const rows = [1, 2, 3].map((n) => ({ ...row, id: row.id + n }));
   await client.insert({ collection_name: COLLECTION, data: rows });
   await client.deleteEntities({ collection_name: COLLECTION, expr: `id in [${rows.map(({ id }) => id).join()}]` });
-  await client.search({ collection_name: COLLECTION, data: [vector], limit: 1 });
+  // Asked for vectors too, Milvus would fetch them by a query of its own, and count that.
+  await client.search({ collection_name: COLLECTION, data: [vector], limit: 1, output_fields: ['id'] });
   await client.query({ collection_name: COLLECTION, filter: 'no such field', limit: 1 });
   await look();
   const { SearchMilliseconds = NaN, ...counts } = published ?? {};
