@@ -217,7 +217,7 @@ const fuzz: Suite = (settings, { cases }) =>
   runJest(settings, 'fuzz', ['--runInBand'], {}, { REDKITE_CASES: String(cases) });
 
 const SUITES: Readonly<Record<string, Suite>> = {
-  unit: jest('unit'),
+  unit: jest('unit', '--maxWorkers=100%'),
   emulator: pytest('emulator', 'not docker'),
   containers,
   console: webConsole,

@@ -33,6 +33,8 @@ import { packageTemplate, type PackagedTemplate, type Template } from './package
 export interface DeployInput {
   readonly milvusImage: string;
   readonly etcdImage: string;
+  /** Where tasks find S3, if not at the emulator's port. It is in the template, so with each other one that is packaged anew. */
+  readonly objectsPort?: number;
 }
 
 export interface Stack {
@@ -104,11 +106,10 @@ const parametersOf = async (settings: LocalSettings) => ({
 
 function deploymentEnvironment(settings: LocalSettings, input: DeployInput): Record<string, string> {
   return {
-    ...awsEnvironment(settings),
     REDKITE_MILVUS_IMAGE: input.milvusImage,
     REDKITE_ETCD_IMAGE: input.etcdImage,
     REDKITE_OBJECTS_ADDRESS: settings.network.gateway,
-    REDKITE_OBJECTS_PORT: String(settings.ports.emulator),
+    REDKITE_OBJECTS_PORT: String(input.objectsPort ?? settings.ports.emulator),
     REDKITE_CERTIFICATE_ARN: `arn:aws:acm:${settings.region}:${settings.accountId}:${CERTIFICATE}`,
   };
 }

@@ -28,7 +28,7 @@ import { awsClient } from '../../local/stack/aws.ts';
 import { DEMO, ensureAwake } from '../../local/stack/cluster.ts';
 import { deploy, describeStack } from '../../local/stack/deploy.ts';
 import { until } from '../chaos/stack.ts';
-import { emulatorSettings } from '../fixtures/emulator.ts';
+import { emulatorSettings, WITHOUT_CONTAINERS } from '../fixtures/emulator.ts';
 import { Injector } from './injector.ts';
 import { runningExecutions } from './running.ts';
 
@@ -111,7 +111,7 @@ export class BareWorld {
   }
 
   private static async deployed(settings: LocalSettings): Promise<BareWorld> {
-    await deploy(settings, { milvusImage: 'milvus', etcdImage: 'etcd' });
+    await deploy(settings, WITHOUT_CONTAINERS);
     const lambda = awsClient(settings, LambdaClient);
     for (const [name, answer] of Object.entries(STAND_INS)) {
       await putStandIn(settings, name, `() => (${JSON.stringify(answer)})`);

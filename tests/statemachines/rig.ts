@@ -63,6 +63,8 @@ export class Rig {
   private roles: ReadonlyMap<string, string> = new Map();
   private behaviours: Readonly<Record<string, Behaviour>> = {};
   private runs = 0;
+  /** Names of the machines of the last run. */
+  private made: readonly string[] = [];
   /** Names of the machines that the last run could hand over to. */
   private noted: readonly string[] = [];
 
@@ -104,7 +106,7 @@ export class Rig {
     if (refused.length > 0) throw new Error(refused.join('\n'));
   }
 
-  /** Makes a fresh set of all machines (changed by `edit`), runs one, and waits for its end. */
+  /** Makes a machine anew with those that it calls (changed by `edit`), runs it, and waits for its end. */
   async run(
     machine: string,
     input: Record<string, unknown>,
@@ -115,20 +117,23 @@ export class Rig {
     this.calls = [];
     this.runs += 1;
     const noted = new Set<string>();
-    for (const name of MACHINES) {
+    // Grows while it is gone through.
+    const made = new Set([machine]);
+    for (const name of made) {
       const text = readFileSync(join(folder, `${name}.asl.json`), 'utf8');
       const definition = withoutHandOver(edit(text, name)).replaceAll(
         /\$\{(\w+?)(Function|Machine)\}/g,
         (_, subject: string, kind: string) => {
           if (kind === 'Function') return this.functionArn(subject);
           const called = subject === 'CleanUp' ? 'clean-up-cluster' : kebab(subject);
-          if (called.startsWith(NOTED)) noted.add(called);
+          (called.startsWith(NOTED) ? noted : made).add(called);
           return this.arnOf(called);
         },
       );
       await this.create(name, definition, this.roles.get(name) ?? '');
     }
     for (const name of noted) await this.create(name, NOTED_DEFINITION, ROLE);
+    this.made = [...made];
     this.noted = [...noted];
     const { executionArn } = await this.sfn.send(
       new StartExecutionCommand({
@@ -157,7 +162,7 @@ export class Rig {
    */
   async transitions(): Promise<string[]> {
     const found = await Promise.all(
-      MACHINES.map(async (name) => {
+      this.made.map(async (name) => {
         const executions = await this.executionsOf(name);
         const histories = await Promise.all(executions.map((executionArn) => this.statesEntered(executionArn)));
         return histories.flat().map((state) => `${name}/${state}`);
