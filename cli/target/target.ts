@@ -28,7 +28,7 @@ export interface Target {
   readonly deployment?: Deployment;
 }
 
-type Around = Pick<Surroundings, 'env' | 'folder' | 'localCopies'>;
+type Around = Pick<Surroundings, 'env' | 'folder' | 'home' | 'localCopies'>;
 
 /** An empty variable is an unset one. */
 const given = (value: string | undefined) => (value === '' ? undefined : value);
@@ -36,14 +36,14 @@ const given = (value: string | undefined) => (value === '' ? undefined : value);
 export const stageOf = ({ stage }: AwsChoice, { env }: Pick<Around, 'env'>) => stage ?? given(env['REDKITE_STAGE']);
 export const profileOf = ({ profile }: AwsChoice, { env }: Pick<Around, 'env'>) => profile ?? given(env['AWS_PROFILE']);
 
-export async function findTarget(flags: TargetChoice, { env, folder, localCopies }: Around): Promise<Target> {
+export async function findTarget(flags: TargetChoice, { env, folder, home, localCopies }: Around): Promise<Target> {
   const choice = { ...flags, stage: stageOf(flags, { env }) };
   const apiUrl = flags.apiUrl ?? given(env['REDKITE_API_URL']);
   const profile = profileOf(flags, { env });
   if (apiUrl !== undefined) return { ...(await targetAt(apiUrl, choice)), profile };
   const wantsLocal = choice.stage === LOCAL_STAGE;
   if (wantsLocal || [choice.stage, flags.region, flags.profile].every((value) => value === undefined)) {
-    const copy = chooseCopy(await running(await localCopies()), folder);
+    const copy = chooseCopy(await running(await localCopies()), folder, home);
     if (copy !== undefined) return localTarget(copy);
     if (wantsLocal) {
       throw new CommandError('unreachable', 'no_local_mode', 'No local mode runs on this machine.', {
@@ -70,9 +70,10 @@ async function targetAt(text: string, choice: AwsChoice): Promise<Target> {
   return { url: text.replace(/\/+$/, ''), signer, says: `the API at ${url.host}`, local: false };
 }
 
-/** The one whose folder this is, or the only one. Pure. */
-export function chooseCopy(copies: readonly LocalAddress[], folder: string): LocalAddress | undefined {
-  const here = copies.find(({ root }) => !relative(root, folder).startsWith('..'));
+/** The one whose folder this is, else that of the command's own clone (`home`), which `redkite local up` starts, else the only one. Pure. */
+export function chooseCopy(copies: readonly LocalAddress[], folder: string, home: string): LocalAddress | undefined {
+  const here =
+    copies.find(({ root }) => !relative(root, folder).startsWith('..')) ?? copies.find(({ root }) => root === home);
   if (here !== undefined || copies.length <= 1) return here ?? copies[0];
   throw usageError(
     `${copies.length} local modes run on this machine: ${copies.map(({ root }) => root).join(', ')}.`,

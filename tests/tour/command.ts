@@ -2,7 +2,6 @@
 import { tmpdir } from 'node:os';
 import { execa } from 'execa';
 import { BUNDLE } from '../../cli/bundle.ts';
-import { localSettings } from '../../local/settings.ts';
 
 /** What was typed, each without `redkite`. */
 export const typed: string[] = [];
@@ -12,8 +11,7 @@ export function redkite(line: string) {
   typed.push(line);
   process.stderr.write(`$ redkite ${line}\n`);
   return execa(BUNDLE, line.split(' '), {
-    // Of several local modes on a machine it takes the one in whose folder it is.
-    cwd: line.startsWith('local') ? tmpdir() : localSettings().stateDir,
+    cwd: tmpdir(),
     env: { REDKITE_METADATA: 'aurora', REDKITE_SIGN_IN: 'true', NODE_OPTIONS: '' },
   });
 }

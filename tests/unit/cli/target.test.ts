@@ -138,12 +138,15 @@ describe('local mode', () => {
     });
   });
 
-  test('of several the one in whose folder the command runs', () => {
+  test('of several the one in whose folder the command runs, else that of its own clone', () => {
     const copies = [copy('/src/one'), copy('/src/one-more')];
-    expect(chooseCopy(copies, '/src/one-more/docs')).toBe(copies[1]);
-    expect(chooseCopy(copies, '/src/one')).toBe(copies[0]);
-    expect(() => chooseCopy(copies, '/src')).toThrow('2 local modes run on this machine: /src/one, /src/one-more.');
-    expect(chooseCopy([], '/src')).toBeUndefined();
+    expect(chooseCopy(copies, '/src/one-more/docs', '/src/one')).toBe(copies[1]);
+    expect(chooseCopy(copies, '/src/one', '/usr')).toBe(copies[0]);
+    expect(chooseCopy(copies, '/src', '/src/one-more')).toBe(copies[1]);
+    expect(() => chooseCopy(copies, '/src', '/usr')).toThrow(
+      '2 local modes run on this machine: /src/one, /src/one-more.',
+    );
+    expect(chooseCopy([], '/src', '/usr')).toBeUndefined();
   });
 });
 
