@@ -85,8 +85,11 @@ function step(
     title,
     task: async (progress, task: Task) => {
       const started = performance.now();
+      let said = '';
       await work((line) => {
-        task.output = line;
+        // Where there is no terminal each one is a line.
+        if (line !== said) task.output = line;
+        said = line;
       }, progress);
       const took = performance.now() - started;
       timings[title] = took;
@@ -227,7 +230,7 @@ The cluster ${DEMO} is awake.
   Web console           ${settings.signIn ? `${apiUrl}/console` : 'redkite open'}
   AWS APIs              AWS_ENDPOINT_URL=http://127.0.0.1:${settings.ports.emulator}
 
-What you can do next:
+What you can do next, in ${settings.root}:
   npm run status        what runs, and where its logs are
   npm test              all tests
   npm run stop          end everything; npm run clean removes its data as well`);

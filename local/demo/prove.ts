@@ -35,7 +35,10 @@ export interface Proof {
 export function connect({ address, authorityFile, host }: Entry): MilvusClient {
   return new MilvusClient({
     address,
-    ...(authorityFile === undefined ? {} : { ssl: true, tls: { rootCertPath: authorityFile } }),
+    // TLS knows servers by names only, and Node warns of an address.
+    ...(authorityFile === undefined
+      ? {}
+      : { ssl: true, tls: { rootCertPath: authorityFile, serverName: 'localhost' } }),
     ...(host === undefined ? {} : { channelOptions: { 'grpc.default_authority': host } }),
     timeout: 60_000,
     logLevel: 'error',
