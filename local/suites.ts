@@ -208,9 +208,20 @@ const FAULTS = 'statemachines/faults';
 const faults: Suite = (settings, { share, only }) =>
   runJest(settings, 'statemachines', ['--runInBand', '--testPathPatterns', FAULTS], { share, only });
 
+/**
+ * Of the end-to-end tests, those that only their long form runs: each takes minutes with a real Milvus, and its state machine is in
+ * tests/statemachines too.
+ */
+const LONG_E2E = ['delete', 'failed-create', 'recover', 'reshape'];
+
 /** `--only <part of a path>` runs some of them. */
-const e2e: Suite = (settings, { only = '' }) =>
-  runJest(settings, 'e2e', ['--runInBand', '--testPathPatterns', `e2e/.*${only}`]);
+const e2e =
+  (form: 'short' | 'long'): Suite =>
+  (settings, { only = '' }) =>
+    runJest(settings, 'e2e', [
+      ...['--runInBand', '--testPathPatterns', `e2e/.*${only}`],
+      ...(form === 'short' ? [`--testPathIgnorePatterns=e2e/(${LONG_E2E.join('|')})[.]test`] : []),
+    ]);
 
 /** Whatever the API could be asked. */
 const fuzz: Suite = (settings, { cases }) =>
@@ -224,12 +235,14 @@ const SUITES: Readonly<Record<string, Suite>> = {
   statemachines: jest('statemachines', '--runInBand', '--testPathIgnorePatterns', FAULTS),
   integration,
   metastore: metastore('short'),
-  e2e,
+  e2e: e2e('short'),
   chaos: chaosTests('short'),
 };
 
-/** Long, and on purpose not among the others: the quorum of a whole Milvus cluster is harmed too, in every way there is. */
+/** Long, and on purpose not among the others. */
 const LONG_SUITES: Readonly<Record<string, Suite>> = {
+  'all-e2e': e2e('long'),
+  /** The quorum of a whole Milvus cluster is harmed too, in every way there is. */
   'all-chaos': chaosTests('long'),
   /** On a stack of its own, that is deployed again and again with another etcd. */
   upgrade: jest('upgrade', '--runInBand'),
