@@ -154,7 +154,8 @@ function Use({ cluster, now }: { readonly cluster: Cluster; readonly now: number
   const { idle, hosts, spec, createdAt, name } = cluster;
   const facts: readonly (readonly [string, string | undefined])[] = [
     ['Last request', idle?.lastActivity && `${idle.lastActivity.what}, ${since(idle.lastActivity.at, now)}`],
-    ['Why it is awake', idle?.reason],
+    // That reason would tell the last request once more.
+    ['Why it is awake', idle?.because === 'active' ? 'it is in use' : idle?.reason],
     ['May fall asleep', idle?.nextPossibleSleep && momentWords(idle.nextPossibleSleep)],
     ['By itself it', policyWords(spec.idle)],
     ['Host names', hosts.join(', ')],

@@ -46,7 +46,7 @@ const now = at(0);
 const ready = readyConditions(now);
 
 const idle: IdleView = {
-  ...{ because: 'active', reason: 'its last request (Search) is 4 minutes old, and it falls asleep after 30' },
+  ...{ because: 'active', reason: `it was last asked something at ${at(4)}: Search` },
   ...{ lastActivity: { at: at(4), what: 'Search' }, idleSince: at(4), nextPossibleSleep: at(-26) },
 };
 
