@@ -183,7 +183,8 @@ export class Quorum {
   /** Resolves when a learner is in this member's list: added, and perhaps not started yet. It is one for a moment only. */
   async learner({ address }: Pick<Member, 'address'>, timeoutMs: number): Promise<void> {
     const look = async () => {
-      const list = await etcd(address, 'cluster/member/list', { linearizable: true });
+      // Not linearizable: that waits for the others, one of whom has just been killed, and for an election where there is one.
+      const list = await etcd(address, 'cluster/member/list', {}, timeoutMs);
       return (list['members'] as { isLearner?: boolean }[]).some(({ isLearner }) => isLearner === true) || undefined;
     };
     await until(`a learner of ${this.cluster}`, timeoutMs, look, 10);
