@@ -41,8 +41,8 @@ const NUMBERS: readonly (readonly [pattern: RegExp, instead: string])[] = [
 ];
 /** In keys without leading zeros. */
 const LEASE = /\b[0-9a-f]{16}\b|(?<=\/)[0-9a-f]{10,15}\b/g;
-/** Of leases, which are printed as numbers too. */
-const LARGE = /\b\d{15,20}\b/g;
+/** Of leases, which are printed as numbers too. One in some thousand has no letter in hexadecimal: up to 16 digits are decimal only as a field's value. */
+const LARGE = /\b\d{17,20}\b|(?<=":|" : )\d{15,16}\b/g;
 
 function normaliser(): (text: string) => string {
   const leases = new Map<string, number>();
