@@ -204,7 +204,7 @@ describe('saved queries', () => {
     const [, asked = ''] = /event (?:=|in) (.*)/.exec(text) ?? [];
     for (const [, event = ''] of asked.matchAll(/"([^"]+)"/g)) expect([event, known.has(event)]).toEqual([event, true]);
     const groups = (properties['LogGroupNames'] as { Ref: string }[]).map(({ Ref }) => Ref);
-    expect([...ids]).toEqual(expect.arrayContaining(groups));
+    expect(resourcesOf('logs.yml').map(([id]) => id)).toEqual(expect.arrayContaining(groups));
   });
 });
 
