@@ -4,13 +4,13 @@ const { readFile } = require('node:fs/promises');
 
 /**
  * An `import` of one of Node's modules has Node look at each of its exports, and some of these load more: those of `node:http` another client,
- * those of `node:process` a stream of input. Through a module in between they are looked at when somebody uses them.
+ * those of `node:util` workers and a parser of arguments. Through a module in between they are looked at when somebody uses them.
  */
 const builtinsOnDemand = {
   name: 'builtins-on-demand',
   setup(build) {
     const namespace = 'builtin';
-    build.onResolve({ filter: /^node:(http|process)$/ }, ({ path }) => ({ path, namespace }));
+    build.onResolve({ filter: /^node:/ }, ({ path }) => ({ path, namespace }));
     build.onLoad({ filter: /./, namespace }, ({ path }) => ({
       contents: `module.exports = process.getBuiltinModule('${path}');`,
     }));

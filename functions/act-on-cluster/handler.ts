@@ -1,6 +1,6 @@
 import { SFNClient } from '@aws-sdk/client-sfn';
 import * as z from 'zod';
-import { clusterNameSchema } from '../common/cluster/spec.ts';
+import { clusterNameSchema } from '../common/cluster/name-schema.ts';
 import { apiHandler, invalidFields, parseBody } from '../common/http/api.ts';
 import { API_CLIENT } from '../common/http/clients.ts';
 import { clusterView } from '../common/http/cluster-view.ts';

@@ -1,6 +1,7 @@
 import * as z from 'zod';
 import { serviceGroup } from '../common/cluster/names.ts';
-import { clusterNameSchema, retentionOf } from '../common/cluster/spec.ts';
+import { clusterNameSchema } from '../common/cluster/name-schema.ts';
+import { retentionOf } from '../common/cluster/retention.ts';
 import { isServing } from '../common/cluster/tasks.ts';
 import { archivesToKeep } from '../common/cluster/undo.ts';
 import { archiveCluster } from '../common/keeping/archive.ts';

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { isArchiveName } from '../common/archive/manifest.ts';
-import { clusterNameSchema } from '../common/cluster/spec.ts';
+import { clusterNameSchema } from '../common/cluster/name-schema.ts';
 import { archiveStores } from '../common/keeping/connect.ts';
 import { stepHandler } from '../common/lambda/step.ts';
 import { compare, verify, type CompareAnswer, type VerifyAnswer } from './examine.ts';

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { operationSchema } from '../common/cluster/operation.ts';
-import { clusterNameSchema } from '../common/cluster/spec.ts';
+import { clusterNameSchema } from '../common/cluster/name-schema.ts';
 import { stepHandler } from '../common/lambda/step.ts';
 import { connectRegistry } from '../common/registry/connect.ts';
 import { finishDelete, giveUpDelete, type FinishedDelete, type GivenUpDelete } from './finish.ts';

@@ -1,7 +1,7 @@
 import { LambdaClient } from '@aws-sdk/client-lambda';
 import { ServiceDiscoveryClient } from '@aws-sdk/client-servicediscovery';
 import * as z from 'zod';
-import { clusterNameSchema } from '../common/cluster/spec.ts';
+import { clusterNameSchema } from '../common/cluster/name-schema.ts';
 import { requiredEnv } from '../common/lambda/environment.ts';
 import { stepHandler } from '../common/lambda/step.ts';
 import { memberTaskSchema } from '../common/quorum/observation.ts';

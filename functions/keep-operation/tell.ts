@@ -1,7 +1,7 @@
 /** From an execution to the operation that it is, and how it ended in words. Pure. */
 import * as z from 'zod';
 import { clusterInExecutionName, parseExecutionName } from '../common/cluster/names.ts';
-import { clusterNameSchema } from '../common/cluster/spec.ts';
+import { clusterNameSchema } from '../common/cluster/name-schema.ts';
 import { boundedText } from '../common/lambda/bounded.ts';
 import type { ExecutionStatus, Operation, OperationRecord } from '../common/operations/record.ts';
 import { RESHAPE_VERBS } from '../common/reshape/shape.ts';

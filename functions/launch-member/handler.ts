@@ -3,7 +3,7 @@ import { ECSClient } from '@aws-sdk/client-ecs';
 import * as z from 'zod';
 import { metastoreFromEnv } from '../common/aws/metastore.ts';
 import { placementFromEnv } from '../common/aws/placement.ts';
-import { clusterNameSchema } from '../common/cluster/spec.ts';
+import { clusterNameSchema } from '../common/cluster/name-schema.ts';
 import { requiredEnv } from '../common/lambda/environment.ts';
 import { systemClock } from '../common/lambda/polling.ts';
 import { stepHandler } from '../common/lambda/step.ts';

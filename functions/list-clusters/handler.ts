@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { clusterNameSchema } from '../common/cluster/spec.ts';
+import { clusterNameSchema } from '../common/cluster/name-schema.ts';
 import { apiHandler, choiceSchema, pageLimitSchema, parseQuery } from '../common/http/api.ts';
 import { API_CLIENT } from '../common/http/clients.ts';
 import { clusterView } from '../common/http/cluster-view.ts';

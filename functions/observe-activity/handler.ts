@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { groupsSchema } from '../common/cluster/operation.ts';
-import { clusterNameSchema } from '../common/cluster/spec.ts';
+import { clusterNameSchema } from '../common/cluster/name-schema.ts';
 import { systemClock } from '../common/lambda/polling.ts';
 import { stepHandler } from '../common/lambda/step.ts';
 import { WAIT_BUDGET_MS } from '../common/lambda/wait-budget.ts';

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { clusterNameSchema } from '../common/cluster/spec.ts';
+import { clusterNameSchema } from '../common/cluster/name-schema.ts';
 import { archiveStores } from '../common/keeping/connect.ts';
 import { withEtcd } from '../common/keeping/with-etcd.ts';
 import { LOG_EVENTS } from '../common/lambda/events.ts';

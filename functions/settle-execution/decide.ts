@@ -13,7 +13,7 @@ import {
 } from '../common/cluster/names.ts';
 import { isResting, type Phase } from '../common/cluster/phases.ts';
 import { isHalfGone, type ClusterRecord, type Ownership } from '../common/cluster/record.ts';
-import { clusterNameSchema } from '../common/cluster/spec.ts';
+import { clusterNameSchema } from '../common/cluster/name-schema.ts';
 import { isRecovery, recoverAgain, type RecoverAgain } from './recover-again.ts';
 import { takeBack, type TakeBack } from './take-back.ts';
 

@@ -4,7 +4,7 @@ import { InvokeCommand, LambdaClient } from '@aws-sdk/client-lambda';
 import { ServiceDiscoveryClient } from '@aws-sdk/client-servicediscovery';
 import { SFNClient } from '@aws-sdk/client-sfn';
 import * as z from 'zod';
-import { clusterNameSchema } from '../common/cluster/spec.ts';
+import { clusterNameSchema } from '../common/cluster/name-schema.ts';
 import { listEnv, optionalEnv, requiredEnv } from '../common/lambda/environment.ts';
 import { publishOfSweep } from '../common/lambda/metrics.ts';
 import { stepHandler } from '../common/lambda/step.ts';

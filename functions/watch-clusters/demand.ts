@@ -15,7 +15,7 @@ import { takeCluster, type ClusterState, type RegistryTable } from '../common/re
 import { putRequest } from '../common/registry/requests.ts';
 import { planRoles, profileOf } from '../common/releases/plan.ts';
 import { decideReshape } from '../common/reshape/decide.ts';
-import { resized } from '../common/reshape/request.ts';
+import { resized } from '../common/reshape/shape.ts';
 
 /** A change that was taken back (no capacity, a quota) is not tried again for so long: each try counts as use, and keeps the cluster awake. */
 const AFTER_FAILURE_MS = 6 * 3_600_000;

@@ -1,6 +1,6 @@
 /** What each awake cluster has changed goes to S3, or an archive does when one is due (decision 2 of the design). */
 import type { ObjectStore } from '../common/archive/store/store.ts';
-import { retentionOf } from '../common/cluster/spec.ts';
+import { retentionOf } from '../common/cluster/retention.ts';
 import type { EtcdClient } from '../common/etcd/client.ts';
 import { memberEndpoints } from '../common/keeping/connect.ts';
 import { decideKeeping, KEEPING_POLICY } from '../common/keeping/decide.ts';

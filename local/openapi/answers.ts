@@ -1,6 +1,6 @@
 /** What operations of the API have in common, as the document has it (document.ts). */
 import { z } from 'zod';
-import { clusterNameSchema } from '../../functions/common/cluster/spec.ts';
+import { clusterNameSchema } from '../../functions/common/cluster/name-schema.ts';
 import { PROBLEMS, problemFacts, type ProblemCode } from '../../functions/common/http/problem.ts';
 
 export const namePath = z.object({ name: clusterNameSchema });

@@ -1,6 +1,6 @@
 /** The input that every step of a lifecycle operation carries: whose step it is. */
 import * as z from 'zod';
-import { clusterNameSchema } from './spec.ts';
+import { clusterNameSchema } from './name-schema.ts';
 
 export const operationSchema = z.object({ cluster: clusterNameSchema, generation: z.int().min(1) });
 

@@ -3,21 +3,12 @@
  * and the messages for bad input all come from it.
  */
 import * as z from 'zod';
-import { DEFAULT_RETENTION, type RetentionPolicy } from '../archive/retention.ts';
 import { idlePolicySchema } from '../idle/policy.ts';
 import { DEFAULT_RELEASE, FARGATE_SIZES, RELEASES, ROLE_NAMES, releaseProfile } from '../releases/profiles.ts';
 import { settingsSchema } from '../releases/settings.ts';
 import { metadataSchema } from './metadata.ts';
-import { CLUSTER_NAME_MAX, CLUSTER_NAME_PATTERN } from './names.ts';
-
-export const clusterNameSchema = z
-  .string()
-  .max(CLUSTER_NAME_MAX, `must have at most ${CLUSTER_NAME_MAX} characters`)
-  .regex(
-    CLUSTER_NAME_PATTERN,
-    'must begin with a lower case letter and contain only lower case letters, digits and inner hyphens',
-  )
-  .meta({ description: 'Name of the cluster; it becomes part of its host name.', example: 'demo' });
+import { clusterNameSchema } from './name-schema.ts';
+import { retentionSchema } from './retention.ts';
 
 const cpuChoices = Object.keys(FARGATE_SIZES).map(Number);
 
@@ -77,40 +68,6 @@ const hostSchema = z
     (host) => LOCAL_HOSTS.includes(host) || /\.[a-z*?]+$/.test(host),
     'must have a dot, and only letters after the last one',
   );
-
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
-const MOST_DAYS = 365;
-
-const whole = (unit: string, most: number) =>
-  z.int('must be a whole number').min(1, 'must be at least 1').max(most, `must be at most ${most}`).meta({
-    description: unit,
-  });
-
-/** Which archives of the metadata are kept. What is given is complete: the rest has its default. */
-const retentionSchema = z
-  .strictObject({
-    allForHours: whole('Hours for which every archive is kept.', 24 * MOST_DAYS).default(
-      DEFAULT_RETENTION.keepAllForMs / HOUR_MS,
-    ),
-    hourlyForHours: whole('Hours for which one archive an hour is kept.', 24 * MOST_DAYS).default(
-      DEFAULT_RETENTION.hourlyForMs / HOUR_MS,
-    ),
-    dailyForDays: whole('Days for which one archive a day is kept.', MOST_DAYS).default(
-      DEFAULT_RETENTION.dailyForMs / DAY_MS,
-    ),
-  })
-  .prefault({});
-
-/** A record that an earlier version wrote has none. */
-export function retentionOf(spec: { readonly retention?: ClusterSpec['retention'] }): RetentionPolicy {
-  const retention = retentionSchema.parse(spec.retention ?? {});
-  return {
-    keepAllForMs: retention.allForHours * HOUR_MS,
-    hourlyForMs: retention.hourlyForHours * HOUR_MS,
-    dailyForMs: retention.dailyForDays * DAY_MS,
-  };
-}
 
 export const clusterSpecSchema = z
   .strictObject({

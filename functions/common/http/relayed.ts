@@ -1,6 +1,6 @@
 /** Between hold-request and relay-request: a request on its way to Milvus, and what came of it. */
 import * as z from 'zod';
-import { clusterNameSchema } from '../cluster/spec.ts';
+import { clusterNameSchema } from '../cluster/name-schema.ts';
 
 const headers = z.array(z.tuple([z.string(), z.string()]));
 

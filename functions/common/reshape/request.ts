@@ -4,7 +4,7 @@ import { clusterSpecSchema, roleSizeSchema, type ClusterSpec, type RoleSize } fr
 import { fieldErrors, invalidFields } from '../http/api.ts';
 import { imageOf, NO_IMAGE } from '../releases/image.ts';
 import { profileOf } from '../releases/plan.ts';
-import { DEFAULT_RELEASE, ROLE_NAMES, type RoleName } from '../releases/profiles.ts';
+import { DEFAULT_RELEASE, ROLE_NAMES } from '../releases/profiles.ts';
 import { problemOfSetting, settingValueSchema } from '../releases/settings.ts';
 import { shapeOf } from './shape.ts';
 
@@ -71,12 +71,6 @@ function sizeWith(before: RoleSize = {}, size: RoleSize): RoleSize {
   const { least, most } = size.range;
   return { ...before, replicas: Math.min(Math.max(before.replicas ?? least, least), most), ...size };
 }
-
-/** Another number of tasks within the range of that role. */
-export const resized = (spec: ClusterSpec, role: RoleName, replicas: number): ClusterSpec => ({
-  ...spec,
-  roles: { ...spec.roles, [role]: { ...spec.roles[role], replicas } },
-});
 
 export function configured(spec: ClusterSpec, { settings }: ConfigureRequest): ClusterSpec {
   const all = { ...shapeOf(spec).settings, ...settings };

@@ -66,3 +66,9 @@ export interface RevertedRecord {
   /** False where some of its tasks may not be what the spec says; the next wake, or the same request again, sets that right. */
   readonly whole: boolean;
 }
+
+/** Another number of tasks within the range of that role. */
+export const resized = (spec: ClusterSpec, role: RoleName, replicas: number): ClusterSpec => ({
+  ...spec,
+  roles: { ...spec.roles, [role]: { ...spec.roles[role], replicas } },
+});

@@ -1,4 +1,5 @@
-import { clusterSpecSchema, retentionOf } from '../../../functions/common/cluster/spec.ts';
+import { retentionOf } from '../../../functions/common/cluster/retention.ts';
+import { clusterSpecSchema } from '../../../functions/common/cluster/spec.ts';
 import { fieldErrors } from '../../../functions/common/http/api.ts';
 import { FARGATE_SIZES } from '../../../functions/common/releases/profiles.ts';
 
