@@ -1,10 +1,10 @@
 /** Size and latency of each quorum, of one look at its members. */
 import type { AskedMember } from '../common/quorum/members.ts';
 import type { ArchiveState } from '../common/registry/archive-state.ts';
-import type { Measurements as Measured, Properties } from '../common/lambda/metrics.ts';
+import type { Measurements as Measured, Properties, publishOfCluster } from '../common/lambda/metrics.ts';
 
 export type Measurements = Measured<'cluster'>;
-export type Publish = (cluster: string, measurements: Measurements, properties?: Properties) => void;
+export type Publish = typeof publishOfCluster;
 
 /** Of what the members answered at one look; without an answer there is nothing to say of the database. */
 export function measureQuorum(

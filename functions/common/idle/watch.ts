@@ -7,7 +7,7 @@ import { awakeSinceOf, type ClusterRecord } from '../cluster/record.ts';
 import { isServing, type TaskObservation } from '../cluster/tasks.ts';
 import { LOG_EVENTS } from '../lambda/events.ts';
 import { logger } from '../lambda/logger.ts';
-import type { Measurements } from '../lambda/metrics.ts';
+import type { publishOfCluster } from '../lambda/metrics.ts';
 import { activityStateIn, putActivityState } from '../registry/activity-state.ts';
 import type { PartitionItems, RegistryTable } from '../registry/registry.ts';
 import { releaseProfile } from '../releases/profiles.ts';
@@ -23,7 +23,7 @@ export interface WatchIdleDeps {
   readonly registry: RegistryTable;
   readonly timeoutMs: number;
   readonly observeWork: typeof observeWork;
-  readonly publish: (cluster: string, measured: Measurements<'cluster'>) => void;
+  readonly publish: typeof publishOfCluster;
   readonly clock: () => Date;
 }
 
