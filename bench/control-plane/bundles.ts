@@ -35,14 +35,20 @@ export function bundles({ deployment: { code, template } }: World, folder: strin
   });
 }
 
-export interface Imported {
+interface Imported {
   readonly name: string;
   /** Milliseconds above an empty Node, one of each round. */
   readonly times: readonly number[];
 }
 
+export interface Imports {
+  readonly handlers: readonly Imported[];
+  /** Milliseconds, one of each round: by them the times of two machines can be compared. */
+  readonly empty: readonly number[];
+}
+
 /** All of them in turns, after an empty one each round; each in a Node of its own with what it has in its environment. */
-export async function imports(world: World, all: readonly Bundle[], rounds: number): Promise<Imported[]> {
+export async function imports(world: World, all: readonly Bundle[], rounds: number): Promise<Imports> {
   const measured = all.map(({ name }) => ({ name, times: [] as number[] }));
   const empty: number[] = [];
   for (let round = 0; round < rounds; round += 1) {
@@ -53,7 +59,7 @@ export async function imports(world: World, all: readonly Bundle[], rounds: numb
     }
   }
   const { median: nothing } = samples(empty);
-  return measured.map(({ name, times }) => ({ name, times: times.map((time) => time - nothing) }));
+  return { handlers: measured.map(({ name, times }) => ({ name, times: times.map((time) => time - nothing) })), empty };
 }
 
 /** Whatever the module keeps open does not count. */

@@ -12,7 +12,7 @@ import { startStandIns, type StandIns } from '../../tests/fixtures/stand-ins.ts'
 import type { Benchmark } from '../main.ts';
 import { MOST_BYTES } from '../../local/stack/package/sizes.ts';
 import { measurement, samples, type Measurement } from '../measurement.ts';
-import { bundles, imports, type Bundle, type Imported } from './bundles.ts';
+import { bundles, imports, type Bundle, type Imports } from './bundles.ts';
 import { callsPerCluster, sameCallsAlone, WATCH, watchOnce, type Pass } from './pass.ts';
 import { EMPTY_FUNCTION, IDLE_MINUTES, latencies, REQUESTS, WAKING, type Latencies } from './requests.ts';
 import { startWorld, type World } from './world.ts';
@@ -193,7 +193,7 @@ function ofPasses(few: Measured, many: Measured): Measurement[] {
   ];
 }
 
-function ofBundles(all: readonly Bundle[], imported: readonly Imported[]): Measurement[] {
+function ofBundles(all: readonly Bundle[], { handlers: imported, empty }: Imports): Measurement[] {
   const largest = all.toSorted((a, b) => b.bytes - a.bytes)[0];
   const slowest = imported.toSorted((a, b) => samples(b.times).median - samples(a.times).median)[0];
   const tooLarge = all.filter(({ bytes }) => bytes >= GOALS.zipBytes).map(({ name }) => name);
@@ -211,6 +211,7 @@ function ofBundles(all: readonly Bundle[], imported: readonly Imported[]): Measu
     measurement({
       metric: `import of the slowest handler above an empty Node (${slowest?.name ?? ''})`,
       ...{ unit: 'ms', ours: slowest?.times ?? [], goal: { of: 'ours', atMost: GOALS.importMs } },
+      reference: { name: 'the start of an empty Node', values: empty },
     }),
     measurement({
       metric: `handlers that take ${GOALS.importMs} ms or more to import, of ${all.length} (${some(tooSlow)})`,
