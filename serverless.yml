@@ -229,6 +229,7 @@ functions:
   showCluster:
     handler: functions/show-cluster/handler.handler
     role: ShowClusterRole
+    environment: { ECS_CLUSTER: !Ref EcsCluster }
     events: [{ httpApi: { method: GET, path: '/clusters/{name}', authorizer: { type: aws_iam } } }]
   actOnCluster:
     handler: functions/act-on-cluster/handler.handler

@@ -12,6 +12,10 @@ const metadataSchema = z.object({
 });
 export type Metadata = z.output<typeof metadataSchema>;
 
+const taskCounts = z.array(
+  z.object({ name: z.string(), wanted: z.number(), running: z.number(), starting: z.number() }),
+);
+
 export const clusterSchema = z.object({
   name: z.string(),
   phase: z.string(),
@@ -28,6 +32,8 @@ export const clusterSchema = z.object({
   hosts: z.array(z.string()).default([]),
   spec: z.object({ release: z.string().optional(), metadata: metadataSchema.optional() }),
   members: z.array(z.object({ name: z.string(), leaderSince: z.string().optional() })).optional(),
+  tasks: z.object({ roles: taskCounts, members: taskCounts }).optional(),
+  tasksMissing: z.string().optional(),
   idle: z.object({ reason: z.string(), nextPossibleSleep: z.string().optional() }).optional(),
   deletion: z.object({ operation: z.string() }).optional(),
   pause: z.object({ reason: z.string(), until: z.string() }).optional(),

@@ -87,6 +87,16 @@ Resources:
               - Effect: Allow
                 Action: dynamodb:GetItem
                 Resource: !GetAtt Registry.Arn
+              - Effect: Allow
+                Action: ecs:DescribeServices
+                Resource: !Sub 'arn:${AWS::Partition}:ecs:${AWS::Region}:${AWS::AccountId}:service/redkite-${sls:stage}/*'
+              - Effect: Allow
+                Action: ecs:ListTasks
+                Resource: '*'
+                Condition: { ArnEquals: { ecs:cluster: !GetAtt EcsCluster.Arn } }
+              - Effect: Allow
+                Action: ecs:DescribeTasks
+                Resource: !Sub 'arn:${AWS::Partition}:ecs:${AWS::Region}:${AWS::AccountId}:task/redkite-${sls:stage}/*'
   ServeConsoleRole:
     Type: AWS::IAM::Role
     Properties:

@@ -65,6 +65,7 @@ export const REQUESTS: readonly Asked[] = [
     request: (_, clusters) => get(`/clusters?limit=100&after=${clusterName(Math.floor(clusters / 2))}`),
   },
   { name: 'show', request: (nth) => get(ofCluster(nth)) },
+  { name: 'show, with its tasks', request: (nth) => get(`${ofCluster(nth)}?tasks=true`) },
   { name: 'cost', request: (nth) => get(`${ofCluster(nth)}/cost`) },
   { name: 'operations', request: (nth) => get(`${ofCluster(nth)}/operations`) },
   {

@@ -3,6 +3,7 @@ import { isBuilding, type Phase } from '../../functions/common/cluster/phases.ts
 import type { Cluster, Deletion, Metadata, Migration, Policy } from '../answers.ts';
 import { since } from './quantities.ts';
 import { facts, table } from './table.ts';
+import { tasksText } from './tasks.ts';
 import { keepAwakeText } from './written.ts';
 
 /** `moment`: what has brought them into their phase, as a head. */
@@ -17,7 +18,7 @@ export function clusterTable(clusters: readonly Cluster[], now: number, moment =
 
 export function clusterFacts(cluster: Cluster, now: number): string {
   const { name, phase, phaseSince, operation, failure, turnedRound, reverted, lastRestore } = cluster;
-  const { idle, hosts, spec, members = [], conditions, pause, origin } = cluster;
+  const { idle, hosts, spec, members = [], conditions, pause, origin, tasks, tasksMissing } = cluster;
   return facts([
     ['cluster', name],
     ['phase', `${phase}, since ${phaseSince} (${since(phaseSince, now)})`],
@@ -36,6 +37,7 @@ export function clusterFacts(cluster: Cluster, now: number): string {
     ...members.flatMap(({ name: member, leaderSince: at }) =>
       at === undefined ? [] : [['etcd leader', `${member}, seen since ${at} (${since(at, now)})`] as const],
     ),
+    ['tasks', tasks === undefined ? tasksMissing : tasksText([...tasks.members, ...tasks.roles])],
     ['hosts', hosts.join(' ')],
     ...conditions.map(({ type, status, message }) => [type, `${status}: ${message}`] as const),
   ]);

@@ -112,7 +112,8 @@ export async function allClusters({ api }: Pick<Context, 'api'>, { deleted }: Li
 }
 
 export async function showCluster(context: Context, name: string, { watch }: { watch?: boolean }): Promise<Outcome> {
-  const found = await context.api.ask({ method: 'GET', path: clusterPath(name) }, clusterSchema);
+  const call = { method: 'GET', path: clusterPath(name), query: { tasks: 'true' } } as const;
+  const found = await context.api.ask(call, clusterSchema);
   const goal = { wanted: 'rest', generation: generationOf(found.view) } as const;
   return shown(context, watch ? await followCluster(context, name, goal) : found);
 }

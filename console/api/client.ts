@@ -125,7 +125,7 @@ async function everyPage(of: { readonly deleted?: true }): Promise<Api.Cluster[]
   return found;
 }
 
-export const showCluster = (name: string, query: { readonly traffic?: true } = {}) =>
+export const showCluster = (name: string, query: Api.ShowClusterData['query'] = {}) =>
   ask<Api.ShowClusterResponse>('GET', { url: '/clusters/{name}', path: { name }, query } satisfies Api.ShowClusterData);
 
 export const showCost = (name: string) =>

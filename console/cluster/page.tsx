@@ -1,6 +1,7 @@
 /** One cluster: how it is and why, what it is made of, what it costs, and what can be done with it. */
 import { dollars, duration, plural, since } from '../../cli/text/quantities.ts';
 import { policyFacts } from '../../cli/text/cluster.ts';
+import { isShort } from '../../cli/text/tasks.ts';
 import { useAnswer, useNow } from '../api/answer.ts';
 import { showCluster } from '../api/client.ts';
 import type { Cluster, Cost } from '../api/contract/types.gen.ts';
@@ -21,9 +22,9 @@ const QUIET_MS = 15_000;
 
 export function ClusterPage({ name }: { readonly name: string }) {
   const { value, trouble, again } = useAnswer(
-    `cluster ${name}`,
-    () => showCluster(name),
-    (cluster, eager) => (eager || isBusy(cluster) ? BUSY_MS : QUIET_MS),
+    `cluster ${name} with tasks`,
+    () => showCluster(name, { tasks: true }),
+    (cluster, eager) => (eager || isBusy(cluster) || isHealing(cluster) ? BUSY_MS : QUIET_MS),
   );
   const now = useNow(isBusy(value) ? 1_000 : undefined);
   return (
@@ -55,6 +56,8 @@ export function ClusterPage({ name }: { readonly name: string }) {
 }
 
 const isBusy = (cluster: Cluster | undefined) => cluster !== undefined && isUnderWay(cluster);
+const isHealing = (cluster: Cluster | undefined) =>
+  cluster?.phase === 'awake' && [...(cluster.tasks?.members ?? []), ...(cluster.tasks?.roles ?? [])].some(isShort);
 
 function Shown({ cluster, now }: { readonly cluster: Cluster; readonly now: number }) {
   return (

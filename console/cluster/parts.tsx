@@ -3,16 +3,20 @@ import { planRoles, type RolePlan } from '../../functions/common/releases/plan.t
 import { memberCount, memberSize } from '../../functions/common/cluster/member-tasks.ts';
 import { releaseProfile } from '../../functions/common/releases/profiles.ts';
 import { plural } from '../../cli/text/quantities.ts';
+import { countWords, isShort, together, type TaskCount } from '../../cli/text/tasks.ts';
 import type { Cluster } from '../api/contract/types.gen.ts';
 
 type ConditionType = Cluster['conditions'][number]['type'];
 
 export function Parts({ cluster }: { readonly cluster: Cluster }) {
-  const { spec, conditions, members = [] } = cluster;
-  const leader = members.find((member) => member.leader);
-  const lookOf = (type: ConditionType) => {
+  const { phase, spec, conditions, members = [], tasks, tasksMissing } = cluster;
+  // Who leads is of the last minute: one whose task has gone since does not.
+  const leader = members.find((member, ordinal) => member.leader && tasks?.members[ordinal]?.running !== 0);
+  const lookOf = (type: ConditionType, seen: readonly TaskCount[] = []): Look => {
     const condition = conditions.find((candidate) => candidate.type === type);
     if (condition?.reason === 'Asleep') return 'resting';
+    // A condition is of the last operation or the last minute; the tasks are of now.
+    if (phase === 'awake' && seen.some(isShort)) return together(seen).running === 0 ? 'bad' : 'open';
     return condition?.status === 'True' ? 'good' : condition?.status === 'False' ? 'bad' : 'open';
   };
   // A deployment that is newer than this page may run a release that it does not know.
@@ -20,16 +24,19 @@ export function Parts({ cluster }: { readonly cluster: Cluster }) {
   const of = (layer: RolePlan['layer']) =>
     roles
       .filter((role) => role.layer === layer)
-      .map((role) => (
-        <Part
-          key={role.role}
-          name={role.role}
-          look={lookOf('ComputeReady')}
-          text={rangeWords(spec.roles[role.role]?.range)}
-          tasks={role.replicas}
-          size={role}
-        />
-      ));
+      .map((role) => {
+        const seen = tasks?.roles.filter(({ name }) => name === role.role);
+        return (
+          <Part
+            key={role.role}
+            name={role.role}
+            look={lookOf('ComputeReady', seen)}
+            text={rangeWords(spec.roles[role.role]?.range)}
+            tasks={{ wanted: role.replicas, seen }}
+            size={role}
+          />
+        );
+      });
   return (
     <div className="parts">
       <Layer head="Entry">
@@ -41,15 +48,21 @@ export function Parts({ cluster }: { readonly cluster: Cluster }) {
       <Layer head="What they stand on">
         <Part
           name={`metadata (${spec.metadata.store === 'aurora' ? 'Aurora' : 'etcd'})`}
-          look={lookOf('MetadataReady')}
+          look={lookOf('MetadataReady', tasks?.members)}
           text={leader && `${leader.name} leads; `}
-          tasks={memberCount(spec.metadata)}
-          leader={leader && members.indexOf(leader)}
+          tasks={{
+            wanted: memberCount(spec.metadata),
+            seen: tasks?.members,
+            leader: leader && members.indexOf(leader),
+          }}
           size={memberSize(spec.metadata)}
         />
         <Part name="messages (Kafka)" look={lookOf('MessagingReady')} text="shared by all clusters" />
         <Part name="objects (S3)" look={lookOf('StorageReady')} text="segments, indexes, archives" />
       </Layer>
+      {tasksMissing === undefined ? null : (
+        <p className="detail">{`Tasks are shown as they should be. ${tasksMissing}`}</p>
+      )}
     </div>
   );
 }
@@ -67,38 +80,62 @@ function Layer({ head, children }: { readonly head: string; readonly children: R
   );
 }
 
+const LOOK_WORDS = { good: 'ready', bad: 'not ready', open: 'not ready yet', resting: 'asleep' } as const;
+type Look = keyof typeof LOOK_WORDS;
+
+interface PartTasks {
+  readonly wanted: number;
+  /** Of a role one count, of members one for each; undefined where ECS has not told. */
+  readonly seen: readonly TaskCount[] | undefined;
+  /** Which of them is marked, from 0; the text says it in words. */
+  readonly leader?: number | undefined;
+}
+
 interface PartProps {
   readonly name: string;
-  readonly look: 'good' | 'bad' | 'open' | 'resting';
+  readonly look: Look;
   readonly text?: string | undefined;
-  readonly tasks?: number;
-  /** Which of them is marked, from 0; `text` says it in words. */
-  readonly leader?: number | undefined;
+  readonly tasks?: PartTasks;
   /** Fargate CPU units and MiB, of each task. */
   readonly size?: { readonly cpu: number; readonly memory: number };
 }
 
-const LOOK_WORDS = { good: 'ready', bad: 'not ready', open: 'not known yet', resting: 'asleep' } as const;
-
-function Part({ name, look, text, tasks, leader, size }: PartProps) {
+function Part({ name, look, text, tasks, size }: PartProps) {
+  const count = tasks?.seen && together(tasks.seen);
   return (
     <li className={`part ${look}`}>
       <strong>{name}</strong>
       <span className="visually-hidden">{`, ${LOOK_WORDS[look]}`}</span>
-      {tasks === undefined ? null : (
-        <>
-          <span className="tasks" aria-hidden="true">
-            {Array.from({ length: tasks }, (_, index) => (
-              <i key={index} className={index === leader ? 'leader' : undefined} />
-            ))}
-          </span>
-          <span className="visually-hidden">{`, ${plural(tasks, 'task')}`}</span>
-        </>
-      )}
+      {tasks === undefined ? null : <Marks tasks={tasks} resting={look === 'resting'} />}
+      {count !== undefined && look !== 'resting' && isShort(count) ? (
+        <span className="detail short">{countWords(count)}</span>
+      ) : null}
       <span className="detail">
         {text}
-        {size === undefined ? null : `${size.cpu / 1_024} vCPU, ${size.memory / 1_024} GiB`}
+        {size === undefined ? null : `${size.cpu / 1_024}\u00a0vCPU, ${size.memory / 1_024}\u00a0GiB`}
       </span>
     </li>
+  );
+}
+
+const times = (count: number, state: string) => Array.from({ length: Math.max(0, count) }, () => state);
+
+/** One for each task that is there or should be. While tasks are changed there are more than are wanted. */
+function Marks({ tasks: { wanted, seen, leader }, resting }: { readonly tasks: PartTasks; readonly resting: boolean }) {
+  const states =
+    seen?.flatMap((count) => [
+      ...times(count.running, 'running'),
+      ...times(count.starting, 'starting'),
+      ...times(count.wanted - count.running - count.starting, 'absent'),
+    ]) ?? times(wanted, resting ? 'absent' : 'running');
+  return (
+    <>
+      <span className="tasks" aria-hidden="true">
+        {states.map((state, index) => (
+          <i key={index} className={index === leader ? `${state} leader` : state} />
+        ))}
+      </span>
+      <span className="visually-hidden">{`, ${plural(wanted, 'task')}`}</span>
+    </>
   );
 }

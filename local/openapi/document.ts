@@ -166,7 +166,10 @@ export function openapiDocument() {
           summary: 'Show a cluster with its phase and conditions',
           requestParams: {
             path: namePath,
-            query: z.object({ traffic: z.boolean().default(false).meta({ description: 'With `traffic`.' }) }),
+            query: z.object({
+              traffic: z.boolean().default(false).meta({ description: 'With `traffic`.' }),
+              tasks: z.boolean().default(false).meta({ description: 'With `tasks`.' }),
+            }),
           },
           responses: {
             '200': { description: 'The cluster.', content: json(clusterViewSchema) },

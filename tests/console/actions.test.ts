@@ -320,7 +320,7 @@ describe('how often it looks', () => {
     await open(`#${path}`);
     const asked: number[] = [];
     page.on('request', (request) => {
-      if (request.method() === 'GET' && request.url().endsWith(`/api${path}`)) asked.push(Date.now());
+      if (request.method() === 'GET' && new URL(request.url()).pathname === `/api${path}`) asked.push(Date.now());
     });
     await button('Put to sleep').click();
     await dialog().getByRole('button', { name: 'Put to sleep' }).click();

@@ -6,7 +6,7 @@ import { consoleFolder, filesIn } from '../../cli/console/files.ts';
 import { clusterSpecSchema } from '../../functions/common/cluster/spec.ts';
 import { anExecution, NO_ANSWER, ok, problem } from '../unit/cli/api.ts';
 import { openConsole } from './browser.ts';
-import { RECORDS, script } from './deployment.ts';
+import { answerOf, RECORDS, script, tasksOf } from './deployment.ts';
 import { api, button, open, openAt, opened, page, useConsole, violations } from './setup.ts';
 
 useConsole();
@@ -75,7 +75,29 @@ test('the member of etcd that leads is marked in the picture, and named', async 
   const metadata = page.getByRole('region', { name: 'What they stand on' }).getByRole('listitem').first();
   await metadata.getByText('etcd-1 leads').waitFor();
   const marks = await Promise.all([0, 1, 2].map((nth) => metadata.locator('i').nth(nth).getAttribute('class')));
-  expect(marks).toEqual([null, 'leader', null]);
+  expect(marks).toEqual(['running', 'running leader', 'running']);
+});
+
+test('a task that is missing is seen in the picture, and so is its successor, without anybody asking again', async () => {
+  const [record] = RECORDS;
+  if (record === undefined) throw new Error('There are no records.');
+  const whole = tasksOf(record);
+  const withLeader = (starting: number) =>
+    answerOf(record, undefined, {
+      ...whole,
+      members: whole.members.map((member, ordinal) => (ordinal === 1 ? { ...member, running: 0, starting } : member)),
+    });
+  const answers = [withLeader(0), withLeader(1), answerOf(record, undefined, whole)];
+  api.play({ ...script(), 'GET /clusters/catalogue': answers });
+  await open('#/clusters/catalogue');
+  const metadata = page.getByRole('region', { name: 'What they stand on' }).getByRole('listitem').first();
+  await metadata.locator('i:nth-child(2).absent').waitFor();
+  expect(await metadata.textContent()).toContain('2 of 3 running');
+  expect(await metadata.textContent()).not.toContain('leads');
+  expect(await violations()).toEqual([]);
+  await metadata.getByText('2 of 3 running, 1 starting').waitFor();
+  await metadata.locator('i:nth-child(2).running').waitFor();
+  expect(await metadata.getAttribute('class')).toBe('part good');
 });
 
 test('steps: of what is under way with the current one marked, of all else when somebody wants them', async () => {

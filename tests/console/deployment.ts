@@ -14,6 +14,7 @@ import { clusterListSchema, clusterView, clusterViewSchema } from '../../functio
 import type { ExecutionView } from '../../functions/common/http/execution.ts';
 import { operationListSchema } from '../../functions/common/http/operation-view.ts';
 import { clusterNotFound } from '../../functions/common/http/problem.ts';
+import { tasksView, type TasksView } from '../../functions/common/http/task-view.ts';
 import { noteUse, trafficView } from '../../functions/common/idle/traffic.ts';
 import type { IdleView } from '../../functions/common/idle/view.ts';
 import {
@@ -84,10 +85,10 @@ export const RECORDS: readonly ClusterRecord[] = [
   resting('papers', 'asleep', { phaseSince: at(60 * 24 * 3), conditions: asleepConditions(ready, now) }),
   resting('recipes', 'waking', {
     ...{ owner: 'recipes-wake-5', phaseSince: at(0.1) },
-    conditions: withCondition(withCondition(ready, { ...ready.ComputeReady, status: 'Unknown', reason: 'Starting' }), {
-      ...ready.EndpointsReady,
-      ...{ status: 'Unknown', reason: 'Starting' },
-    }),
+    conditions: [ready.ComputeReady, ready.EndpointsReady].reduce(
+      (all, one) => withCondition(all, { ...one, status: 'Unknown', reason: 'Starting', message: 'Not there yet.' }),
+      ready,
+    ),
   }),
   resting('staging', 'awake', {
     conditions: awakeConditions('products (default)', now),
@@ -129,7 +130,18 @@ const shown = (record: ClusterRecord, idle?: Parameters<typeof clusterView>[2]) 
   clusterView(record, new Date(), idle);
 
 /** The answer about one cluster. */
-export const answerOf = (record: ClusterRecord, idle?: IdleView) => ok(clusterViewSchema.parse(shown(record, idle)));
+export const answerOf = (record: ClusterRecord, idle?: IdleView, tasks?: TasksView) =>
+  ok(clusterViewSchema.parse({ ...shown(record, idle), tasks }));
+
+/** All of them run, but of one that sleeps, the workers of one that wakes, and the query nodes of one that has failed. */
+export function tasksOf(record: ClusterRecord): TasksView {
+  const { roles, members } = tasksView(record, { members: [], countOf: () => undefined });
+  const counted = (part: TasksView['roles'][number]) => {
+    if (record.phase === 'asleep' || (record.phase === 'failed' && part.name === 'querynode')) return part;
+    return { ...part, [record.phase === 'waking' && part.name.endsWith('node') ? 'starting' : 'running']: part.wanted };
+  };
+  return { roles: roles.map(counted), members: members.map(counted) };
+}
 
 /** Answers to what changes a cluster, or asks what that would mean. */
 function changes(record: ClusterRecord): Script {
@@ -257,7 +269,7 @@ export function script(records: readonly ClusterRecord[] = RECORDS): Script {
     answers[`GET /clusters/${record.name}`] = ({ query }) =>
       query['traffic'] === 'true'
         ? ok(clusterViewSchema.parse({ ...shown(record), traffic: TRAFFIC }))
-        : answerOf(record, record.phase === 'awake' ? idle : undefined);
+        : answerOf(record, record.phase === 'awake' ? idle : undefined, query['tasks'] ? tasksOf(record) : undefined);
     Object.assign(answers, changes(record));
     answers[`GET /clusters/${record.name}/cost`] = [ok(aCost(record.name, AWAKE_HOURS[index % AWAKE_HOURS.length]))];
   });

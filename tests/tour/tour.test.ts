@@ -46,7 +46,7 @@ describe('the command', () => {
     ['local logs demo querynode', /querynode/i],
     ['completion bash', /complete/],
     ['cluster list', /demo +awake/],
-    ['cluster show demo', /aurora, 2 replicas/],
+    ['cluster show demo', /aurora, 2 replicas\ntasks +9 of 9 running/],
     ['cluster idle demo --window 45', /45/],
     ['cluster pause demo --reason tour', /tour/],
     ['cluster resume demo', /awake/],
@@ -150,6 +150,8 @@ describe('the web console', () => {
     (await quorum.aimAt(victims))();
     await page.locator('.operations > .good', { hasText: 'shop-replace-' }).first().waitFor();
     await quorum.whole(3, victims, STEP_MS);
+    await page.locator('.part.good', { hasText: 'metadata' }).waitFor();
+    expect(await page.locator('.tasks i.running').count()).toBe(10);
     await look('healed');
   });
 
@@ -166,6 +168,7 @@ describe('the web console', () => {
     await confirm('Put to sleep');
     await page.locator('.operations > .open', { hasText: 'shop-sleep-' }).waitFor();
     await is('Asleep');
+    expect(await page.locator('.tasks i.absent').count()).toBe(10);
     await look('asleep');
     expect(await search('shop')).toBe('found');
     await is('Awake');

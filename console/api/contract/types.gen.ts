@@ -402,6 +402,14 @@ export type Cluster = {
      * When it was used in the last week, or since it is known; where it is asked for.
      */
     traffic?: Traffic;
+    /**
+     * What ECS runs of it right now; where it is asked for.
+     */
+    tasks?: Tasks;
+    /**
+     * Why `tasks` are not told although they were asked for.
+     */
+    tasksMissing?: string;
     createdAt: string;
 };
 
@@ -445,6 +453,27 @@ export type Traffic = {
         from: string;
         to: string;
     }>;
+};
+
+export type Tasks = {
+    roles: Array<TaskCount>;
+    /**
+     * Of etcd, or replicas of the metastore; by their ordinals.
+     */
+    members: Array<TaskCount>;
+};
+
+export type TaskCount = {
+    /**
+     * A role of Milvus, or a member of its metadata.
+     */
+    name: string;
+    /**
+     * How many it has while it is awake.
+     */
+    wanted: number;
+    running: number;
+    starting: number;
 };
 
 /**
@@ -1346,6 +1375,10 @@ export type ShowClusterData = {
          * With `traffic`.
          */
         traffic?: boolean;
+        /**
+         * With `tasks`.
+         */
+        tasks?: boolean;
     };
     url: '/clusters/{name}';
 };

@@ -10,6 +10,7 @@ import { clusterSpecSchema } from '../cluster/spec.ts';
 import { trafficViewSchema } from '../idle/traffic.ts';
 import { idleViewSchema, type IdleView } from '../idle/view.ts';
 import { REVERSIBLE_VERBS } from '../reshape/shape.ts';
+import { tasksViewSchema } from './task-view.ts';
 
 /** A condition like the others to those who look for what is special about a cluster; there while it is true. */
 const PAUSED = 'Paused';
@@ -80,6 +81,8 @@ export const clusterViewSchema = z
     traffic: trafficViewSchema
       .optional()
       .meta({ description: 'When it was used in the last week, or since it is known; where it is asked for.' }),
+    tasks: tasksViewSchema.optional().meta({ description: 'What ECS runs of it right now; where it is asked for.' }),
+    tasksMissing: z.string().optional().meta({ description: 'Why `tasks` are not told although they were asked for.' }),
     createdAt: z.iso.datetime(),
   })
   .meta({ id: 'Cluster' });

@@ -239,6 +239,18 @@ describe('show', () => {
     expect((await cluster('show', 'demo')).out).not.toContain('leader');
   });
 
+  test('tells how many tasks run, and which are missing', async () => {
+    const members = [{ name: 'etcd-0', wanted: 1, running: 1, starting: 0 }];
+    const roles = [{ name: 'querynode', wanted: 3, running: 1, starting: 1 }];
+    api.play({ 'GET /clusters/demo': [ok({ ...resting('awake'), tasks: { members, roles } })] });
+    expect((await cluster('show', 'demo')).out).toMatch(
+      /^tasks +2 of 4 running, 1 starting; querynode: 1 of 3 running, 1 starting$/m,
+    );
+    expect(api.requests[0]?.query).toEqual({ tasks: 'true' });
+    api.play({ 'GET /clusters/demo': [ok({ ...resting('awake'), tasksMissing: 'ECS is away.' })] });
+    expect((await cluster('show', 'demo')).out).toMatch(/^tasks +ECS is away\.$/m);
+  });
+
   test('what others wrote steers no terminal', async () => {
     const by = { error: 'Aborted', advice: 'Ask Ann.', at: '2026-03-01T12:01:00.000Z' };
     const failure = { ...by, message: 'ended by \u001B[31mAnn\u001B[0m\r\u009B2J' };
