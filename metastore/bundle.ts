@@ -18,6 +18,8 @@ export async function bundle(): Promise<Uint8Array> {
     format: 'esm',
     target: 'node24',
     mainFields: ['module', 'main'],
+    // The text stays in the heap, and twice where one letter of a comment is not ASCII.
+    ...{ minifyWhitespace: true, lineLimit: 200, legalComments: 'none' },
     banner: {
       // Some dependencies are CommonJS inside and ask for node: modules with require().
       js: "import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);",

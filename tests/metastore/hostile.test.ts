@@ -161,9 +161,9 @@ test('more keys at once than a replica can hold are refused, and nobody who came
     }
     expect(archived).toBe(keys + 1);
     // Just below what is refused.
-    const most = { key: prefix, rangeEnd: fieldKey(35_000) };
-    expect((await client.range(most)).kvs).toHaveLength(35_000);
-    expect(await client.deleteRange(most)).toMatchObject({ deleted: 35_000 });
+    const most = { key: prefix, rangeEnd: fieldKey(27_000) };
+    expect((await client.range(most)).kvs).toHaveLength(27_000);
+    expect(await client.deleteRange(most)).toMatchObject({ deleted: 27_000 });
   } finally {
     client.close();
   }

@@ -19,7 +19,8 @@ export interface Room {
   readonly packet: number;
 }
 
-const FOR_ONE = 0.4 * getHeapStatistics().heap_size_limit;
+/** The limit counts the space of young objects too, a third of it in the image; rows that wait are in that of old ones. */
+const FOR_ONE = 0.37 * getHeapStatistics().heap_size_limit;
 /** A transaction is decided and answered at once. */
 export const ROOM_FOR_STATE: Room = { statement: FOR_ONE, packet: FOR_ONE };
 /** Ranges that were read together are answered one after the other. */
